@@ -137,7 +137,6 @@ LinuxTcpSocket::SendDataPacket(SequenceNumber32 seq, uint32_t maxSize, bool with
         if (m_hasNagle && sent < m_tcb->m_segmentSize)
         {
             m_smallEnd = seq + sent;
-            m_noDelay = false;
         }
         m_lastBegin = seq;
         m_sentEnds.push_back(seq + sent);
@@ -173,7 +172,7 @@ void
 LinuxTcpSocket::SetTcpNoDelay(bool noDelay)
 {
     m_hasNagle = !noDelay;
-    m_noDelay = noDelay || m_smallEnd <= m_txBuffer->HeadSequence();
+    m_noDelay = true; // AvailableWindow has the rule
 }
 
 bool
@@ -196,7 +195,8 @@ LinuxTcpSocket::AvailableWindow() const
     const uint32_t inFlight = BytesInFlight();
     const uint32_t unacknowledged =
         inFlight + buffer.GetSacked() + buffer.GetLost() - buffer.GetRetransmitsCount();
-    if (unacknowledged == m_rWnd || m_tcb->m_congState == TcpSocketState::CA_RECOVERY)
+    const bool holdsSmall = m_hasNagle && m_smallEnd > buffer.HeadSequence();
+    if (holdsSmall || unacknowledged == m_rWnd || m_tcb->m_congState == TcpSocketState::CA_RECOVERY)
     {
         SequenceNumber32 next;
         SequenceNumber32 end;
@@ -204,9 +204,15 @@ LinuxTcpSocket::AvailableWindow() const
         {
             return 0; // nothing is lost, and there is no more or the peer has no room for it
         }
+        if (holdsSmall && next >= m_tcb->m_highTxMark &&
+            buffer.SizeFromSequence(next) < m_tcb->m_segmentSize)
+        {
+            return 0;
+        }
     }
     const uint32_t used = CountInFlight();
-    const uint32_t allowed = m_tcb->m_cWnd / m_tcb->m_segmentSize;
+    // ns-3's recovery counts bytes, and may leave less than one segment.
+    const uint32_t allowed = std::max(m_tcb->GetCwndInSegments(), 1U);
     const uint32_t congestion = used < allowed ? (allowed - used) * m_tcb->m_segmentSize : 0;
     const uint32_t peer = m_rWnd;
     return std::min(congestion, inFlight < peer ? peer - inFlight : 0);
@@ -333,11 +339,11 @@ LinuxTcpSocket::TakeAck(Ptr<Packet> packet, const TcpHeader& header)
     const uint32_t window = m_tcb->m_cWnd;
     const uint32_t used = CountInFlight() * m_tcb->m_segmentSize;
     const bool isSlowStart = window < m_tcb->m_ssThresh;
+    const bool isRecovering = m_tcb->m_congState == TcpSocketState::CA_RECOVERY;
     const auto head = m_txBuffer->HeadSequence();
     const uint32_t rest = m_bytesAckedNotProcessed;
     const Time arrived = TakeArrived(header);
     const bool isProbed = head < m_probedUpTo;
-    m_noDelay = m_noDelay || m_smallEnd <= header.GetAckNumber();
     TcpSocketBase::ReceivedAck(packet, header);
     SendLostAgain(arrived);
     if (isProbed && m_txBuffer->HeadSequence() >= m_probedUpTo)
@@ -364,7 +370,9 @@ LinuxTcpSocket::TakeAck(Ptr<Packet> packet, const TcpHeader& header)
         }
         else
         {
-            m_tcb->m_cWnd = std::min<uint32_t>(m_tcb->m_cWnd, window);
+            // The window does not grow, but a recovery ends at the threshold (RFC 6937, section 3).
+            const uint32_t most = isRecovering ? m_tcb->m_ssThresh.Get() : window;
+            m_tcb->m_cWnd = std::min<uint32_t>(m_tcb->m_cWnd, most);
         }
     }
     if (m_tunesSendBuffer && m_tcb->m_cWnd > window)

@@ -68,8 +68,8 @@ class LinuxTcpSocket : public TcpSocketBase
     /// doubles the time between SYNs from the first one on.
     void SendEmptyPacket(uint8_t flags) override;
 
-    /// ns-3's socket holds a small segment back while anything is unacknowledged. Linux does so
-    /// only while another small one is (tcp_minshall_check).
+    /// ns-3's socket holds a small segment back while anything is unacknowledged, even one that is
+    /// lost. Linux holds only new ones, and only while another small one is (tcp_minshall_check).
     void SetTcpNoDelay(bool noDelay) override;
     bool GetTcpNoDelay() const override;
 

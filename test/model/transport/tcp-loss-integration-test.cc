@@ -8,6 +8,8 @@
 
 #include "small-network.h"
 
+#include "ns3/boolean.h"
+#include "ns3/data-rate.h"
 #include "ns3/double.h"
 #include "ns3/error-model.h"
 #include "ns3/linux-tcp-socket.h"
@@ -17,6 +19,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <random>
+#include <tuple>
 #include <utility>
 
 using namespace ns3;
@@ -87,6 +91,64 @@ TEST_F(TcpLossTest, MessagesWithPausesBetweenAllArriveSoon)
     EXPECT_EQ(taken.size(), DEVICES * MESSAGES);
     // Five losses in a row would take longer; of 6,000 messages 6e-7 meet them.
     EXPECT_LT(*std::max_element(taken.begin(), taken.end()), Seconds(10));
+}
+
+/// With a receive buffer of this size [B], or 0 for that of Linux, and with TCP_NODELAY or without.
+class TcpBurstTest : public TcpLossTest,
+                     public ::testing::WithParamInterface<std::tuple<uint32_t, bool>>
+{
+};
+
+INSTANTIATE_TEST_SUITE_P(Sockets,
+                         TcpBurstTest,
+                         ::testing::Combine(::testing::Values(0U, 4096U), ::testing::Bool()));
+
+// Both ends send a few messages at nearly the same time, which crowd the server's link, and then
+// pause: whichever segments are lost, no connection goes silent.
+TEST_P(TcpBurstTest, BurstsInBothDirectionsAllArriveSoon)
+{
+    constexpr uint32_t DEVICES = 20;
+    constexpr uint32_t BURSTS = 60;
+    constexpr int64_t PAUSE = 100; //!< [s]
+    m_transport->SetAttribute("ReceiveBuffer", UintegerValue(std::get<0>(GetParam())));
+    m_transport->SetAttribute("NoDelay", BooleanValue(std::get<1>(GetParam())));
+    BuildStar(DEVICES, 0.05, 1000, MilliSeconds(15));
+    m_servers.Get(0)->GetDevice(1)->SetAttribute("DataRate", DataRateValue(DataRate("2Mbps")));
+    Listen();
+    std::vector<Ptr<MessageChannel>> ends;
+    uint32_t underWay = 0;
+    const auto add = [&](Ptr<MessageChannel> end) {
+        end->SetReceivedCallback([&](const SharedBytes&) { --underWay; });
+        ends.push_back(end);
+    };
+    m_onAccepted = add;
+    for (uint32_t device = 0; device < DEVICES; ++device)
+    {
+        Simulator::Schedule(Time(), [&, device] { add(Connect(device)); });
+    }
+    std::mt19937 random(1);
+    const auto send = [&](Ptr<MessageChannel> end) {
+        const uint32_t largest = random() % 2 ? 100 : 4000; // [B]
+        end->Send(LengthFraming::Make(10 + random() % largest, 0));
+        ++underWay;
+    };
+    Simulator::Stop(Seconds(PAUSE));
+    Simulator::Run();
+    ASSERT_EQ(ends.size(), 2 * DEVICES);
+
+    for (uint32_t burst = 0; burst < BURSTS; ++burst)
+    {
+        for (const auto& end : ends)
+        {
+            for (uint32_t messages = random() % 5; messages > 0; --messages)
+            {
+                Simulator::Schedule(MilliSeconds(random() % 80), [&, end] { send(end); });
+            }
+        }
+        Simulator::Stop(Seconds(PAUSE)); // enough for a time-out of 0.5 s to double six times
+        Simulator::Run();
+        ASSERT_EQ(underWay, 0U) << "burst " << burst;
+    }
 }
 
 TEST_F(TcpLossTest, AReceiversWindowMayBeSmallerThanTheSendersBuffer)
