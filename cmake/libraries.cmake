@@ -5,7 +5,10 @@
 # Finds what the module is built with. Sets iot_ledger_libraries, the targets to link, and
 # iot_ledger_missing, what there is to say if some are not there; both builds read it.
 find_package(OpenSSL 3 QUIET COMPONENTS Crypto SSL)
-find_package(Protobuf QUIET)
+find_package(Protobuf QUIET CONFIG) # from release 22 on: only its own package names Abseil, which it needs
+if(NOT Protobuf_FOUND)
+  find_package(Protobuf QUIET)
+endif()
 find_package(yaml-cpp QUIET)
 find_package(PkgConfig QUIET)
 if(PkgConfig_FOUND)

@@ -23,5 +23,4 @@ add_custom_command(
   DEPENDS ${proto_paths} protobuf::protoc
   COMMENT "Compiling the Fabric messages"
 )
-set_source_files_properties(${iot_ledger_proto_sources} PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
 add_custom_target(iot-ledger-protos DEPENDS ${iot_ledger_proto_sources} ${proto_headers})

@@ -6,6 +6,8 @@
 
 #include "broker-events.h"
 
+#include "ns3/trace-handlers.h"
+
 #include <utility>
 
 namespace ns3
@@ -28,10 +30,9 @@ BrokerEvents::BrokerEvents(EventLog& events, Ptr<MqttBroker> broker, std::string
     : m_events(events),
       m_node(std::move(node))
 {
-    broker->TraceConnectWithoutContext("Malformed",
-                                       MakeCallback(&BrokerEvents::HandleMalformed, this));
-    broker->TraceConnectWithoutContext("Refused", MakeCallback(&BrokerEvents::HandleRefused, this));
-    broker->TraceConnectWithoutContext("Dropped", MakeCallback(&BrokerEvents::HandleDropped, this));
+    broker->TraceConnectWithoutContext("Malformed", MakeSink(&BrokerEvents::HandleMalformed, this));
+    broker->TraceConnectWithoutContext("Refused", MakeSink(&BrokerEvents::HandleRefused, this));
+    broker->TraceConnectWithoutContext("Dropped", MakeSink(&BrokerEvents::HandleDropped, this));
 }
 
 void

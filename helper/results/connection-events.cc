@@ -9,6 +9,7 @@
 #include "ns3/connection-traces.h"
 #include "ns3/counted.h"
 #include "ns3/string.h"
+#include "ns3/trace-handlers.h"
 
 namespace ns3
 {
@@ -62,17 +63,16 @@ ConnectionEvents::Watch(Ptr<MqttClient> client, const std::string& node, const s
 TraceHandlers
 ConnectionEvents::MakeHandlers(Text name, Text server)
 {
-    return {
-        {{"Lost", Callback<void, Text, Text>([this, name, server](Text clientId, Text why) {
-              HandleLost(name.empty() ? clientId : name, server, why);
-          })},
-         {"Connected", Callback<void, Text>([this, name, server](Text clientId) {
-              HandleMade(name.empty() ? clientId : name, server);
-          })},
-         {"Dropped", Callback<void, Text, MqttReasonCode>([this, name](Text clientId, auto why) {
-              const bool isLost = why == MqttReasonCode::SERVER_UNAVAILABLE;
-              m_accounts[name.empty() ? clientId : name].dropped += isLost ? 1 : 0;
-          })}}};
+    return {{{"Lost", MakeSink<Text, Text>([this, name, server](Text clientId, Text why) {
+                  HandleLost(name.empty() ? clientId : name, server, why);
+              })},
+             {"Connected", MakeSink<Text>([this, name, server](Text clientId) {
+                  HandleMade(name.empty() ? clientId : name, server);
+              })},
+             {"Dropped", MakeSink<Text, MqttReasonCode>([this, name](Text clientId, auto why) {
+                  const bool isLost = why == MqttReasonCode::SERVER_UNAVAILABLE;
+                  m_accounts[name.empty() ? clientId : name].dropped += isLost ? 1 : 0;
+              })}}};
 }
 
 void
@@ -80,27 +80,27 @@ ConnectionEvents::Watch(Ptr<MqttBroker> broker, const std::string& node)
 {
     broker->TraceConnectWithoutContext(
         "Disconnected",
-        Callback<void, Text, MqttSessionEnd>([this, node](Text clientId, MqttSessionEnd end) {
+        MakeSink<Text, MqttSessionEnd>([this, node](Text clientId, MqttSessionEnd end) {
             const auto why = Describe(end);
             if (!why.empty())
             {
                 HandleLost(node, clientId, why);
             }
         }));
-    broker->TraceConnectWithoutContext(
-        "Connected",
-        Callback<void, Text>([this, node](Text clientId) { HandleMade(node, clientId); }));
+    broker->TraceConnectWithoutContext("Connected", MakeSink<Text>([this, node](Text clientId) {
+                                           HandleMade(node, clientId);
+                                       }));
 }
 
 void
 ConnectionEvents::Watch(Ptr<Node> node, const std::string& name)
 {
     auto traces = CreateObject<ConnectionTraces>();
-    traces->TraceConnectWithoutContext(
-        "Lost",
-        Callback<void, Text, Text>(
-            [this, name](Text remote, Text why) { HandleLost(name, remote, why); }));
-    traces->TraceConnectWithoutContext("Made", Callback<void, Text>([this, name](Text remote) {
+    traces->TraceConnectWithoutContext("Lost",
+                                       MakeSink<Text, Text>([this, name](Text remote, Text why) {
+                                           HandleLost(name, remote, why);
+                                       }));
+    traces->TraceConnectWithoutContext("Made", MakeSink<Text>([this, name](Text remote) {
                                            HandleMade(name, remote);
                                        }));
     node->AggregateObject(traces);

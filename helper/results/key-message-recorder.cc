@@ -8,6 +8,7 @@
 
 #include "ns3/mtp-topic.h"
 #include "ns3/simulator.h"
+#include "ns3/trace-handlers.h"
 
 namespace ns3
 {
@@ -35,20 +36,19 @@ void
 KeyMessageRecorder::Watch(Ptr<MqttBroker> broker)
 {
     using Self = KeyMessageRecorder;
-    broker->TraceConnectWithoutContext("Received", MakeCallback(&Self::HandleBrokerReceived, this));
-    broker->TraceConnectWithoutContext("Delivered",
-                                       MakeCallback(&Self::HandleBrokerDelivered, this));
+    broker->TraceConnectWithoutContext("Received", MakeSink(&Self::HandleBrokerReceived, this));
+    broker->TraceConnectWithoutContext("Delivered", MakeSink(&Self::HandleBrokerDelivered, this));
 }
 
 void
 KeyMessageRecorder::Watch(Ptr<MtpDevice> device)
 {
     using Self = KeyMessageRecorder;
-    device->TraceConnectWithoutContext("Sent", MakeCallback(&Self::HandleSent, this));
-    device->GetSender()->TraceConnectWithoutContext("Sent", MakeCallback(&Self::HandleSent, this));
+    device->TraceConnectWithoutContext("Sent", MakeSink(&Self::HandleSent, this));
+    device->GetSender()->TraceConnectWithoutContext("Sent", MakeSink(&Self::HandleSent, this));
     device->GetClient()->TraceConnectWithoutContext(
         "Received",
-        Callback<void, const MqttPublish&, uint32_t, Time>(
+        MakeSink<const MqttPublish&, uint32_t, Time>(
             [this, number = device->GetNumber()](const MqttPublish& publish,
                                                  uint32_t packetBytes,
                                                  Time arrived) {
@@ -59,7 +59,7 @@ KeyMessageRecorder::Watch(Ptr<MtpDevice> device)
 void
 KeyMessageRecorder::Watch(Ptr<SscpDevice> device)
 {
-    device->TraceConnectWithoutContext("Sent", MakeCallback(&KeyMessageRecorder::HandleSent, this));
+    device->TraceConnectWithoutContext("Sent", MakeSink(&KeyMessageRecorder::HandleSent, this));
 }
 
 const CsvTable&

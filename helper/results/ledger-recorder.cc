@@ -11,6 +11,7 @@
 #include "ns3/event-log.h"
 #include "ns3/fabric-ledger.h"
 #include "ns3/simulator.h"
+#include "ns3/trace-handlers.h"
 
 namespace ns3
 {
@@ -159,7 +160,7 @@ LedgerRecorder::WatchOrderer(Ptr<FabricOrderer> orderer, const std::string& name
 {
     orderer->TraceConnectWithoutContext(
         "BlockCut",
-        Callback<void, Text, uint64_t, Text, uint32_t, uint64_t>(
+        MakeSink<Text, uint64_t, Text, uint32_t, uint64_t>(
             [this,
              name](Text channel, uint64_t number, Text reason, uint32_t transactions, uint64_t) {
                 auto& block = m_blocks[{channel, number}];
@@ -173,7 +174,7 @@ LedgerRecorder::WatchOrderer(Ptr<FabricOrderer> orderer, const std::string& name
             }));
     orderer->TraceConnectWithoutContext(
         "BlockAgreed",
-        Callback<void, Text, uint64_t>([this](Text channel, uint64_t number) {
+        MakeSink<Text, uint64_t>([this](Text channel, uint64_t number) {
             auto& block = m_blocks[{channel, number}];
             if (block.agreed.IsStrictlyNegative())
             {
@@ -182,13 +183,13 @@ LedgerRecorder::WatchOrderer(Ptr<FabricOrderer> orderer, const std::string& name
         }));
     orderer->TraceConnectWithoutContext(
         "LeaderElected",
-        Callback<void, Text, Text, uint64_t>([this](Text channel, Text leader, uint64_t term) {
+        MakeSink<Text, Text, uint64_t>([this](Text channel, Text leader, uint64_t term) {
             m_leaders[channel] = leader;
             m_events.Add(leader, "leader-elected", channel + " term " + std::to_string(term));
         }));
     orderer->TraceConnectWithoutContext(
         "MessagesLost",
-        Callback<void, Text, uint64_t>([this, name](Text channel, uint64_t count) {
+        MakeSink<Text, uint64_t>([this, name](Text channel, uint64_t count) {
             m_events.Add(name,
                          "messages-lost",
                          channel + " " + std::to_string(count) + " acknowledged, not ordered");
@@ -234,7 +235,7 @@ LedgerRecorder::WatchPeer(Ptr<FabricPeer> peer, const std::string& name)
     FabricPeer* const ledgers = PeekPointer(peer);
     peer->TraceConnectWithoutContext(
         "BlockCommitted",
-        Callback<void, Text, uint64_t, uint32_t, uint32_t>(
+        MakeSink<Text, uint64_t, uint32_t, uint32_t>(
             [this, ledgers](Text channel, uint64_t number, uint32_t transactions, uint32_t) {
                 auto& block = m_blocks[{channel, number}];
                 if (block.firstCommit.IsStrictlyNegative())
@@ -248,7 +249,7 @@ LedgerRecorder::WatchPeer(Ptr<FabricPeer> peer, const std::string& name)
             }));
     peer->TraceConnectWithoutContext(
         "TransactionRejected",
-        Callback<void, Text, uint64_t, Text, uint8_t>(
+        MakeSink<Text, uint64_t, Text, uint8_t>(
             [this, name](Text channel, uint64_t number, Text, uint8_t code) {
                 // Honest clients meet read conflicts, too: transactions.csv has them.
                 if (code != fabric::MVCC_READ_CONFLICT && code != fabric::PHANTOM_READ_CONFLICT)
@@ -262,12 +263,12 @@ LedgerRecorder::WatchPeer(Ptr<FabricPeer> peer, const std::string& name)
             }));
     peer->TraceConnectWithoutContext(
         "ProposalRefused",
-        Callback<void, Text, Text, Text>([this, name](Text channel, Text, Text reason) {
+        MakeSink<Text, Text, Text>([this, name](Text channel, Text, Text reason) {
             m_events.Add(name, "refused", channel + ": " + reason);
         }));
     peer->TraceConnectWithoutContext(
         "BlockRefused",
-        Callback<void, Text, uint64_t, Text>(
+        MakeSink<Text, uint64_t, Text>(
             [this, name](Text channel, uint64_t number, Text reason) {
                 m_events.Add(name,
                              "refused",

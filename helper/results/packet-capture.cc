@@ -11,6 +11,7 @@
 #include "ns3/packet.h"
 #include "ns3/point-to-point-net-device.h"
 #include "ns3/simulator.h"
+#include "ns3/trace-handlers.h"
 #include "ns3/trace-helper.h"
 
 #include <cerrno>
@@ -77,7 +78,7 @@ PacketCapture::Record(Ptr<Node> node, const std::string& name)
         {
             node->GetDevice(i)->TraceConnectWithoutContext(
                 "PromiscSniffer",
-                Callback<void, Ptr<const Packet>>(
+                MakeSink<Ptr<const Packet>>(
                     [file](Ptr<const Packet> packet) { file->Write(Simulator::Now(), packet); }));
         }
     }

@@ -7,6 +7,7 @@
 #include "replay-audit.h"
 
 #include "ns3/mtp-topic.h"
+#include "ns3/trace-handlers.h"
 
 #include <utility>
 
@@ -32,7 +33,7 @@ ReplayAudit::Watch(Ptr<MessageReplayer> replayer, const std::string& attacker)
 {
     replayer->TraceConnectWithoutContext(
         "Repeated",
-        Callback<void, const MqttPublish&>([this, attacker](const MqttPublish& publish) {
+        MakeSink<const MqttPublish&>([this, attacker](const MqttPublish& publish) {
             const auto message = DecodeMtp(publish.payload);
             const auto heading = PeekMtp(publish.payload);
             if (!message || !heading)
@@ -51,7 +52,7 @@ ReplayAudit::Watch(Ptr<MtpRegistry> registry)
 {
     registry->TraceConnectWithoutContext(
         "Stored",
-        Callback<void, const KeyOwner&>([this](const KeyOwner& owner) {
+        MakeSink<const KeyOwner&>([this](const KeyOwner& owner) {
             if (owner.IsDevice())
             {
                 Take(mtptopic::BROKER, {MessageKind::REGISTER, owner.number, 0, 0});
@@ -59,7 +60,7 @@ ReplayAudit::Watch(Ptr<MtpRegistry> registry)
         }));
     registry->TraceConnectWithoutContext(
         "Refused",
-        Callback<void, const std::string&, uint32_t>([this](const std::string&, uint32_t device) {
+        MakeSink<const std::string&, uint32_t>([this](const std::string&, uint32_t device) {
             Refuse(mtptopic::BROKER, {MessageKind::REGISTER, device, 0, 0});
         }));
 }
@@ -69,7 +70,7 @@ ReplayAudit::Watch(Ptr<MtpDevice> device)
 {
     device->TraceConnectWithoutContext(
         "DataTried",
-        Callback<void, uint32_t, uint32_t, uint32_t, bool, const SharedBytes&>(
+        MakeSink<uint32_t, uint32_t, uint32_t, bool, const SharedBytes&>(
             [this](uint32_t at, uint32_t sender, uint32_t operation, bool isTaken, const auto&) {
                 if (isTaken)
                 {
@@ -78,22 +79,22 @@ ReplayAudit::Watch(Ptr<MtpDevice> device)
             }));
     device->TraceConnectWithoutContext(
         "DataRefused",
-        Callback<void, uint32_t, uint32_t, uint32_t>(
+        MakeSink<uint32_t, uint32_t, uint32_t>(
             [this](uint32_t at, uint32_t sender, uint32_t operation) {
                 Refuse(mtptopic::ClientId(at), {MessageKind::DATA, sender, operation, 0});
             }));
     device->GetSender()->TraceConnectWithoutContext(
         "Compiled",
-        Callback<void, uint32_t, uint32_t, uint32_t>([this](uint32_t sender,
-                                                            uint32_t operation,
-                                                            uint32_t responder) {
+        MakeSink<uint32_t, uint32_t, uint32_t>([this](uint32_t sender,
+                                                      uint32_t operation,
+                                                      uint32_t responder) {
             Take(mtptopic::ClientId(sender), {MessageKind::ANSWER, sender, operation, responder});
         }));
     device->GetSender()->TraceConnectWithoutContext(
         "Ignored",
-        Callback<void, uint32_t, uint32_t, uint32_t>([this](uint32_t sender,
-                                                            uint32_t operation,
-                                                            uint32_t responder) {
+        MakeSink<uint32_t, uint32_t, uint32_t>([this](uint32_t sender,
+                                                      uint32_t operation,
+                                                      uint32_t responder) {
             Refuse(mtptopic::ClientId(sender), {MessageKind::ANSWER, sender, operation, responder});
         }));
 }

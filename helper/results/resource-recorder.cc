@@ -9,6 +9,7 @@
 #include "ns3/net-device.h"
 #include "ns3/packet.h"
 #include "ns3/simulator.h"
+#include "ns3/trace-handlers.h"
 
 namespace ns3
 {
@@ -65,7 +66,7 @@ ResourceRecorder::Watch(const Source& source)
 {
     m_nodes.push_back(MakeWatched(source));
     const auto count = [](uint64_t* bytes) {
-        return Callback<void, Ptr<const Packet>>(
+        return MakeSink<Ptr<const Packet>>(
             [bytes](Ptr<const Packet> packet) { *bytes += packet->GetSize(); });
     };
     for (uint32_t i = 0; source.node && !m_flows && i < source.node->GetNDevices(); ++i)

@@ -6,6 +6,8 @@
 
 #include "verification-audit.h"
 
+#include "ns3/trace-handlers.h"
+
 #include <algorithm>
 
 namespace ns3
@@ -16,8 +18,8 @@ namespace iotledger
 VerificationAudit::VerificationAudit(RightKey rightKey, EventLog& events)
     : m_rightKey(std::move(rightKey)),
       m_events(events),
-      m_handlers({{"Started", MakeCallback(&VerificationAudit::HandleStarted, this)},
-                  {"Verified", MakeCallback(&VerificationAudit::HandleVerified, this)}})
+      m_handlers({{"Started", MakeSink(&VerificationAudit::HandleStarted, this)},
+                  {"Verified", MakeSink(&VerificationAudit::HandleVerified, this)}})
 {
 }
 

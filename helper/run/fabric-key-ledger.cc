@@ -6,6 +6,8 @@
 
 #include "fabric-key-ledger.h"
 
+#include "ns3/trace-handlers.h"
+
 #include <utility>
 
 namespace ns3
@@ -52,7 +54,7 @@ FabricKeyLedger::Connect(std::function<std::string()> getAwaited)
                      fabric.GetChaincode());
         sdk->TraceConnectWithoutContext(
             "Ended",
-            Callback<void, const std::string&, const TransactionResult&>(
+            MakeSink<const std::string&, const TransactionResult&>(
                 [this, name = m_names[i]](const std::string& function,
                                           const TransactionResult& result) {
                     m_ledger.GetRecorder().HandleEnded("keyVerification",

@@ -7,6 +7,7 @@
 #include "key-members.h"
 
 #include "ns3/simulator.h"
+#include "ns3/trace-handlers.h"
 
 namespace ns3
 {
@@ -64,7 +65,7 @@ KeyMembers::Install()
     {
         m_devices.GetMqtt().GetBroker()->TraceConnectWithoutContext(
             "Received",
-            MakeCallback(&KeyMembers::HandleReceived, this));
+            MakeSink(&KeyMembers::HandleReceived, this));
     }
 }
 

@@ -11,6 +11,7 @@
 #include "ns3/fabric-ledger.h"
 #include "ns3/ordered-block.h"
 #include "ns3/simulator.h"
+#include "ns3/trace-handlers.h"
 
 #include <utility>
 
@@ -156,7 +157,7 @@ LedgerAttacks::WatchForks()
     {
         peer->TraceConnectWithoutContext(
             "BlockCommitted",
-            Callback<void, const std::string&, uint64_t, uint32_t, uint32_t>(m_life.Bind(
+            MakeSink<const std::string&, uint64_t, uint32_t, uint32_t>(m_life.Bind(
                 [this, peer = PeekPointer(peer)](const std::string& channel,
                                                  uint64_t number,
                                                  uint32_t,

@@ -15,6 +15,7 @@
 #include "ns3/pointer.h"
 #include "ns3/run-statistics.h"
 #include "ns3/string.h"
+#include "ns3/trace-handlers.h"
 
 namespace ns3
 {
@@ -253,7 +254,7 @@ LedgerPart::InstallWorkload(int64_t stream)
     });
     m_workload->TraceConnectWithoutContext(
         "RoundEnded",
-        Callback<void, uint32_t>([this, rounds = ledger.workload.rounds](uint32_t round) {
+        MakeSink<uint32_t>([this, rounds = ledger.workload.rounds](uint32_t round) {
             m_recorder.HandleRoundEnded(rounds[round].label);
             EndConnections();
         }));

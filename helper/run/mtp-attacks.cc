@@ -11,6 +11,7 @@
 #include "ns3/random-bytes.h"
 #include "ns3/simulator.h"
 #include "ns3/tls-transport.h"
+#include "ns3/trace-handlers.h"
 
 #include <algorithm>
 #include <memory>
@@ -135,14 +136,14 @@ MtpAttacks::Watch()
     {
         m_network.GetRegistry()->TraceConnectWithoutContext(
             "Registered",
-            Callback<void, uint32_t, uint32_t>(
+            MakeSink<uint32_t, uint32_t>(
                 [this](uint32_t device, uint32_t /* receivers */) { HandleRegistered(device); }));
     }
     if (isThere("flood"))
     {
         m_network.GetMqtt().GetBroker()->TraceConnectWithoutContext(
             "Received",
-            Callback<void, const std::string&, const MqttPublish&, uint32_t, Time>(
+            MakeSink<const std::string&, const MqttPublish&, uint32_t, Time>(
                 [this](const std::string& clientId, const MqttPublish&, uint32_t, Time) {
                     HandleBrokerReceived(clientId);
                 }));
@@ -151,13 +152,11 @@ MtpAttacks::Watch()
     {
         if (auto tls = DynamicCast<TlsTransport>(attacker.environment->transport))
         {
-            tls->TraceConnectWithoutContext("AlertReceived",
-                                            Callback<void, const Address&, TlsAlert>(
-                                                [&attacker](const Address&, TlsAlert alert) {
-                                                    attacker.alert = alert == TlsAlert::CLOSE_NOTIFY
-                                                                         ? ""
-                                                                         : GetTlsAlertName(alert);
-                                                }));
+            tls->TraceConnectWithoutContext(
+                "AlertReceived",
+                MakeSink<const Address&, TlsAlert>([&attacker](const Address&, TlsAlert alert) {
+                    attacker.alert = alert == TlsAlert::CLOSE_NOTIFY ? "" : GetTlsAlertName(alert);
+                }));
         }
     }
 }

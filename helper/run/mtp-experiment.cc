@@ -171,7 +171,7 @@ MtpExperiment::Install(std::vector<Ptr<MtpDevice>> devices, Ptr<MtpRegistry> reg
                                                  << " devices are installed");
     m_devices = std::move(devices);
     m_registry = registry;
-    const TraceHandlers handlers({{"DataTried", MakeCallback(&MtpExperiment::HandleTried, this)}});
+    const TraceHandlers handlers({{"DataTried", MakeSink(&MtpExperiment::HandleTried, this)}});
     for (const auto& device : m_devices)
     {
         const uint32_t number = device->GetNumber();

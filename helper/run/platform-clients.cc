@@ -6,6 +6,8 @@
 
 #include "platform-clients.h"
 
+#include "ns3/trace-handlers.h"
+
 #include <algorithm>
 
 namespace ns3
@@ -99,7 +101,7 @@ PlatformClients::MakeSdk(const std::string& node, std::size_t client, const std:
     m_network.scenario.Configure(*sdk, "platform");
     sdk->TraceConnectWithoutContext(
         "Ended",
-        Callback<void, const std::string&, const TransactionResult&>(
+        MakeSink<const std::string&, const TransactionResult&>(
             [this, node](const std::string& function, const TransactionResult& result) {
                 HandleEnded(node, function, result);
             }));

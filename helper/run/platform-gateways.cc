@@ -8,6 +8,7 @@
 
 #include "ns3/ledger-operation.h"
 #include "ns3/simulator.h"
+#include "ns3/trace-handlers.h"
 #include "ns3/uinteger.h"
 
 #include <algorithm>
@@ -142,16 +143,16 @@ PlatformGateways::Install(int64_t stream)
         gateway.program->Install(gateway.link);
         gateway.program->TraceConnectWithoutContext(
             "Called",
-            MakeCallback(&PlatformGateways::HandleCalled, this));
+            MakeSink(&PlatformGateways::HandleCalled, this));
         gateway.program->TraceConnectWithoutContext(
             "Answered",
-            MakeCallback(&PlatformGateways::HandleAnswered, this));
+            MakeSink(&PlatformGateways::HandleAnswered, this));
     }
     if (!m_gateways.empty())
     {
         m_mqtt->GetBroker()->TraceConnectWithoutContext(
             "Received",
-            MakeCallback(&PlatformGateways::HandleReceived, this));
+            MakeSink(&PlatformGateways::HandleReceived, this));
     }
     return taken;
 }

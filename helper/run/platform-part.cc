@@ -10,6 +10,7 @@
 #include "ns3/scenario-quantity.h"
 #include "ns3/simulator.h"
 #include "ns3/timed-action.h"
+#include "ns3/trace-handlers.h"
 
 #include <algorithm>
 
@@ -261,7 +262,7 @@ PlatformPart::InstallDevice(Device& device, int64_t stream)
     {
         device.program->Join(sdk);
     }
-    device.program->TraceConnectWithoutContext("Registered", Callback<void>([this] {
+    device.program->TraceConnectWithoutContext("Registered", MakeSink([this] {
                                                    m_watchdog.Note();
                                                    if (--m_unregistered == 0 &&
                                                        m_phase == Phase::REGISTERING)
@@ -271,7 +272,7 @@ PlatformPart::InstallDevice(Device& device, int64_t stream)
                                                }));
     device.program->TraceConnectWithoutContext(
         "Handled",
-        MakeCallback(&RequestRecorder::HandleRequest, &m_recorder));
+        MakeSink(&RequestRecorder::HandleRequest, &m_recorder));
     WatchMember(member, "provider");
     return taken;
 }
@@ -305,7 +306,7 @@ PlatformPart::RecordCalls(const std::string& node, ServiceApplication& program)
 {
     program.TraceConnectWithoutContext(
         "Ended",
-        Callback<void, const ServiceCall&>(
+        MakeSink<const ServiceCall&>(
             [this, node](const ServiceCall& call) { m_recorder.HandleCall(node, call); }));
 }
 

@@ -8,6 +8,7 @@
 
 #include "ns3/simulator.h"
 #include "ns3/stream-url.h"
+#include "ns3/trace-handlers.h"
 
 #include <utility>
 
@@ -117,28 +118,27 @@ StreamAudience::FindViewer(const NodeEnvironment& environment)
     const auto trace = [&viewer](const std::string& name, auto note) {
         viewer.player->TraceConnectWithoutContext(name, note);
     };
-    trace("Accepted", Callback<void>([&viewer] { viewer.current->accepted = Simulator::Now(); }));
-    trace(
-        "FrameShown",
-        Callback<void, const StreamFrame&, Time>([&viewer](const StreamFrame& frame, Time behind) {
-            if (auto* viewing = viewer.current)
-            {
-                viewing->shown =
-                    viewing->shown.IsStrictlyNegative() ? Simulator::Now() : viewing->shown;
-                viewing->behind = behind;
-                viewing->bytes += frame.size;
-            }
-        }));
-    trace("Stalled", Callback<void, Time>([&viewer](Time duration) {
+    trace("Accepted", MakeSink([&viewer] { viewer.current->accepted = Simulator::Now(); }));
+    trace("FrameShown",
+          MakeSink<const StreamFrame&, Time>([&viewer](const StreamFrame& frame, Time behind) {
+              if (auto* viewing = viewer.current)
+              {
+                  viewing->shown =
+                      viewing->shown.IsStrictlyNegative() ? Simulator::Now() : viewing->shown;
+                  viewing->behind = behind;
+                  viewing->bytes += frame.size;
+              }
+          }));
+    trace("Stalled", MakeSink<Time>([&viewer](Time duration) {
               ++viewer.current->stalls;
               viewer.current->stalled += duration;
           }));
     trace("FramesMissed",
-          Callback<void, uint32_t>([&viewer](uint32_t count) { viewer.current->missed += count; }));
-    trace("Refused", Callback<void, const std::string&>([this, &viewer](const std::string& why) {
+          MakeSink<uint32_t>([&viewer](uint32_t count) { viewer.current->missed += count; }));
+    trace("Refused", MakeSink<const std::string&>([this, &viewer](const std::string& why) {
               HandleEnd(viewer, "refused", why);
           }));
-    trace("Ended", Callback<void, const std::string&>([this, &viewer](const std::string& why) {
+    trace("Ended", MakeSink<const std::string&>([this, &viewer](const std::string& why) {
               HandleEnd(viewer, "cut", why);
           }));
     return viewer;

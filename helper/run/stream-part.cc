@@ -9,6 +9,7 @@
 #include "ns3/counted.h"
 #include "ns3/scenario-groups.h"
 #include "ns3/simulator.h"
+#include "ns3/trace-handlers.h"
 #include "ns3/uinteger.h"
 
 namespace ns3
@@ -63,7 +64,7 @@ StreamPart::Install(int64_t stream)
         m_network.topology->GetSocketAddress(environment.node, static_cast<uint16_t>(port.Get()));
     server->TraceConnectWithoutContext(
         "Refused",
-        Callback<void, const std::string&, const std::string&>(
+        MakeSink<const std::string&, const std::string&>(
             [this](const std::string& name, const std::string& why) {
                 m_network.events.Add(m_provider, "refused", name + ": " + why);
             }));
@@ -146,7 +147,7 @@ StreamPart::InstallCamera(const std::string& name, const NodeGroup& group, int64
     group.Configure(*camera);
     camera->TraceConnectWithoutContext(
         "Ended",
-        Callback<void, const std::string&>([this, name](const std::string& why) {
+        MakeSink<const std::string&>([this, name](const std::string& why) {
             m_network.events.Add(name, "stream-ended", why);
         }));
     m_access->AddCamera(name, participant.environment.signer->GetIdentity());

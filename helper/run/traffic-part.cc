@@ -9,6 +9,7 @@
 #include "ns3/boolean.h"
 #include "ns3/counted.h"
 #include "ns3/simulator.h"
+#include "ns3/trace-handlers.h"
 
 namespace ns3
 {
@@ -186,7 +187,7 @@ TrafficPart::InstallPublisher(const Environment& environment,
     publisher->Install(client, schedule, number, group.GetTopic(environment.name));
     publisher->TraceConnectWithoutContext(
         "Published",
-        MakeCallback(&TelemetryRecorder::HandlePublished, &m_recorder));
+        MakeSink(&TelemetryRecorder::HandlePublished, &m_recorder));
     m_recorder.AddPublisher(environment.name, publisher);
     m_publishers.push_back(publisher);
     return schedule->AssignStreams(stream);

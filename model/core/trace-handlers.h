@@ -10,6 +10,8 @@
 #include "ns3/callback.h"
 #include "ns3/object.h"
 
+#include <functional>
+#include <memory>
 #include <string>
 #include <utility>
 #include <vector>
@@ -19,11 +21,35 @@ namespace ns3
 namespace iotledger
 {
 
+/// @return a sink for a trace source with the arguments Ts. It calls @p function.
+template <typename... Ts, typename Function>
+CallbackBase
+MakeSink(Function function)
+{
+    const CallbackComponentVector identity{std::make_shared<CallbackComponent<int, false>>(0)};
+    return Callback<void, Ts...>(
+        Create<CallbackImpl<void, Ts...>>(std::function<void(Ts...)>(std::move(function)),
+                                          identity));
+}
+
+/**
+ * @return a trace sink that calls @p method of @p object.
+ *
+ * It takes less time to compile, and to call, than one of MakeCallback. But it equals only its own
+ * copies: keep one to disconnect it.
+ */
+template <typename T, typename... Ts>
+CallbackBase
+MakeSink(void (T::*method)(Ts...), T* object)
+{
+    return MakeSink<Ts...>([=](Ts... arguments) { (object->*method)(arguments...); });
+}
+
 /**
  * @ingroup iot-ledger
  * @brief Handlers of trace sources, made once for all the objects that an observer watches.
  *
- *     const TraceHandlers handlers({{"Sent", MakeCallback(&Recorder::HandleSent, this)}});
+ *     const TraceHandlers handlers({{"Sent", MakeSink(&Recorder::HandleSent, this)}});
  *     handlers.Connect(device1);
  *     handlers.Connect(device2);
  *

@@ -7,6 +7,7 @@
 #include "eavesdropper.h"
 
 #include "ns3/mtp-message.h"
+#include "ns3/trace-handlers.h"
 
 namespace ns3
 {
@@ -34,8 +35,7 @@ Eavesdropper::Install(Ptr<MqttBroker> broker,
     m_crypto = crypto;
     m_keys = crypto->GenerateRsaKey(rsaBits).value;
     m_events = &events;
-    broker->TraceConnectWithoutContext("Received",
-                                       MakeCallback(&Eavesdropper::HandleReceived, this));
+    broker->TraceConnectWithoutContext("Received", MakeSink(&Eavesdropper::HandleReceived, this));
 }
 
 const SharedBytes&

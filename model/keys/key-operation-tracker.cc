@@ -8,6 +8,7 @@
 
 #include "ns3/mtp-topic.h"
 #include "ns3/simulator.h"
+#include "ns3/trace-handlers.h"
 
 namespace ns3
 {
@@ -17,19 +18,18 @@ namespace iotledger
 KeyOperationTracker::KeyOperationTracker(uint32_t devices, EventLog& events, uint32_t madeUp)
     : m_devices(devices),
       m_events(events),
-      m_deviceHandlers(
-          {{"MessageReceived", MakeCallback(&Self::HandleDeviceReceived, this)},
-           {"MessageTaken", MakeCallback(&Self::HandleTaken, this)},
-           {"RegistrationStarted", MakeCallback(&Self::HandleRegistrationStarted, this)},
-           {"KeyGenerated", MakeCallback(&Self::HandleKeyGenerated, this)},
-           {"KeysStored", MakeCallback(&Self::HandleKeysStored, this)},
-           {"DataTried", MakeCallback(&Self::HandleTried, this)},
-           {"Sent", MakeCallback(&Self::HandleSent, this)}}),
-      m_senderHandlers({{"Sent", MakeCallback(&Self::HandleSent, this)},
-                        {"Started", MakeCallback(&Self::HandleStarted, this)},
-                        {"Compiled", MakeCallback(&Self::HandleCompiled, this)},
-                        {"Verified", MakeCallback(&Self::HandleVerified, this)},
-                        {"Encrypted", MakeCallback(&Self::HandleEncrypted, this)}}),
+      m_deviceHandlers({{"MessageReceived", MakeSink(&Self::HandleDeviceReceived, this)},
+                        {"MessageTaken", MakeSink(&Self::HandleTaken, this)},
+                        {"RegistrationStarted", MakeSink(&Self::HandleRegistrationStarted, this)},
+                        {"KeyGenerated", MakeSink(&Self::HandleKeyGenerated, this)},
+                        {"KeysStored", MakeSink(&Self::HandleKeysStored, this)},
+                        {"DataTried", MakeSink(&Self::HandleTried, this)},
+                        {"Sent", MakeSink(&Self::HandleSent, this)}}),
+      m_senderHandlers({{"Sent", MakeSink(&Self::HandleSent, this)},
+                        {"Started", MakeSink(&Self::HandleStarted, this)},
+                        {"Compiled", MakeSink(&Self::HandleCompiled, this)},
+                        {"Verified", MakeSink(&Self::HandleVerified, this)},
+                        {"Encrypted", MakeSink(&Self::HandleEncrypted, this)}}),
       m_clock(devices + madeUp),
       m_inboxes(devices + madeUp),
       m_handled(devices + madeUp),
@@ -43,21 +43,18 @@ KeyOperationTracker::KeyOperationTracker(uint32_t devices, EventLog& events, uin
 void
 KeyOperationTracker::Watch(Ptr<MqttBroker> broker)
 {
-    broker->TraceConnectWithoutContext(
-        "Received",
-        MakeCallback(&KeyOperationTracker::HandleBrokerReceived, this));
-    broker->TraceConnectWithoutContext(
-        "Delivered",
-        MakeCallback(&KeyOperationTracker::HandleBrokerDelivered, this));
+    broker->TraceConnectWithoutContext("Received",
+                                       MakeSink(&KeyOperationTracker::HandleBrokerReceived, this));
+    broker->TraceConnectWithoutContext("Delivered",
+                                       MakeSink(&KeyOperationTracker::HandleBrokerDelivered, this));
     m_topics.Watch(broker);
 }
 
 void
 KeyOperationTracker::Watch(Ptr<MtpRegistry> registry)
 {
-    registry->TraceConnectWithoutContext(
-        "Registered",
-        MakeCallback(&KeyOperationTracker::HandleRegistered, this));
+    registry->TraceConnectWithoutContext("Registered",
+                                         MakeSink(&KeyOperationTracker::HandleRegistered, this));
 }
 
 void
@@ -70,11 +67,10 @@ KeyOperationTracker::Watch(Ptr<MtpDevice> device)
 void
 KeyOperationTracker::Watch(Ptr<MadeUpDevice> device)
 {
-    device->TraceConnectWithoutContext("Sent",
-                                       MakeCallback(&KeyOperationTracker::HandleSent, this));
+    device->TraceConnectWithoutContext("Sent", MakeSink(&KeyOperationTracker::HandleSent, this));
     device->GetClient()->TraceConnectWithoutContext(
         "Received",
-        Callback<void, const MqttPublish&, uint32_t, Time>(
+        MakeSink<const MqttPublish&, uint32_t, Time>(
             [this, number = device->GetNumber()](const MqttPublish& publish,
                                                  uint32_t /* packetBytes */,
                                                  Time arrived) {

@@ -8,6 +8,7 @@
 
 #include "ns3/mtp-topic.h"
 #include "ns3/simulator.h"
+#include "ns3/trace-handlers.h"
 
 namespace ns3
 {
@@ -20,14 +21,13 @@ TopicOperationTracker::TopicOperationTracker(uint32_t devices,
     : m_devices(devices),
       m_feed(feed),
       m_events(events),
-      m_deviceHandlers(
-          {{"RegistrationStarted", MakeCallback(&Self::HandleRegistrationStarted, this)},
-           {"SubscriptionStarted", MakeCallback(&Self::HandleSubscriptionStarted, this)},
-           {"Sent", MakeCallback(&Self::HandleSent, this)},
-           {"KeyStored", MakeCallback(&Self::HandleKeyStored, this)},
-           {"PrivateKeyCame", MakeCallback(&Self::HandlePrivateKeyCame, this)}}),
-      m_mtpHandlers({{"MessageReceived", MakeCallback(&Self::HandleDeviceReceived, this)},
-                     {"MessageTaken", MakeCallback(&Self::HandleTaken, this)}}),
+      m_deviceHandlers({{"RegistrationStarted", MakeSink(&Self::HandleRegistrationStarted, this)},
+                        {"SubscriptionStarted", MakeSink(&Self::HandleSubscriptionStarted, this)},
+                        {"Sent", MakeSink(&Self::HandleSent, this)},
+                        {"KeyStored", MakeSink(&Self::HandleKeyStored, this)},
+                        {"PrivateKeyCame", MakeSink(&Self::HandlePrivateKeyCame, this)}}),
+      m_mtpHandlers({{"MessageReceived", MakeSink(&Self::HandleDeviceReceived, this)},
+                     {"MessageTaken", MakeSink(&Self::HandleTaken, this)}}),
       m_clock(devices),
       m_inboxes(devices),
       m_handled(devices),
@@ -45,16 +45,15 @@ TopicOperationTracker::SetWireSize(WireSize size)
 void
 TopicOperationTracker::Watch(Ptr<MqttBroker> broker)
 {
-    broker->TraceConnectWithoutContext("Received", MakeCallback(&Self::HandleBrokerReceived, this));
-    broker->TraceConnectWithoutContext("Delivered",
-                                       MakeCallback(&Self::HandleBrokerDelivered, this));
+    broker->TraceConnectWithoutContext("Received", MakeSink(&Self::HandleBrokerReceived, this));
+    broker->TraceConnectWithoutContext("Delivered", MakeSink(&Self::HandleBrokerDelivered, this));
 }
 
 void
 TopicOperationTracker::Watch(Ptr<SscpRegistry> registry)
 {
     const auto connect = [&](const char* trace, auto handler) {
-        registry->TraceConnectWithoutContext(trace, MakeCallback(handler, this));
+        registry->TraceConnectWithoutContext(trace, MakeSink(handler, this));
     };
     connect("RegistrationTaken", &Self::HandleRegistrationTaken);
     connect("KeyGenerated", &Self::HandleKeyGenerated);

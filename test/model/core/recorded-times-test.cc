@@ -26,7 +26,7 @@ Read(const std::string& text, const RecordedTimesForm& form = SECONDS)
 
 /// @return why a text is refused; empty if it is accepted.
 std::string
-ErrorOf(const std::string& text)
+TimesError(const std::string& text)
 {
     try
     {
@@ -136,7 +136,7 @@ TEST(RecordedTimes, ThatCouldMeanTwoThingsAreRefusedWithTheCause)
         {"10:30\n", "line 1: "}};
     for (const auto& [text, start] : texts)
     {
-        EXPECT_EQ(ErrorOf(text).substr(0, start.size()), start) << text << ErrorOf(text);
+        EXPECT_EQ(TimesError(text).substr(0, start.size()), start) << text << TimesError(text);
     }
 }
 
@@ -144,15 +144,16 @@ TEST(RecordedTimes, AreRefusedWhereOneIsWrong)
 {
     const std::string before = ": expected a time in seconds, no earlier than that of the line "
                                "before, got '";
-    EXPECT_EQ(ErrorOf("2\n\n1\n"), "line 3" + before + "1'");
-    EXPECT_EQ(ErrorOf("1\r\nsoon\r\n"), "line 2" + before + "soon'");
-    EXPECT_EQ(ErrorOf("time,value\n1,5\n,6\n"), "line 3" + before + "'");
+    EXPECT_EQ(TimesError("2\n\n1\n"), "line 3" + before + "1'");
+    EXPECT_EQ(TimesError("1\r\nsoon\r\n"), "line 2" + before + "soon'");
+    EXPECT_EQ(TimesError("time,value\n1,5\n,6\n"), "line 3" + before + "'");
     for (const auto* text : {"-1\n", "1\n-1\n", "1\ninf\n", "1\n1e300\n", "1\n2000000000\n"})
     {
-        EXPECT_NE(ErrorOf(text), "") << text;
+        EXPECT_NE(TimesError(text), "") << text;
     }
     for (const auto* text : {"", "\n\r\n", "time\n", "# none yet\n", "\xef\xbb\xbf"})
     {
-        EXPECT_EQ(ErrorOf(text), "line 1: expected a time in seconds in each line, got ''") << text;
+        EXPECT_EQ(TimesError(text), "line 1: expected a time in seconds in each line, got ''")
+            << text;
     }
 }
