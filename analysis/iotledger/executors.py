@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import contextlib
 import logging
 import os
@@ -57,6 +56,8 @@ def opened(chosen: Any, jobs: int | None) -> Iterator[tuple[Any, int]]:
 @contextlib.contextmanager
 def _dask(address: str) -> Iterator[tuple[Any, int]]:
     """Has the workers of a Dask cluster make runs, each as many at a time as it has threads."""
+    import asyncio
+
     try:
         from distributed import Client, WorkerPlugin
     except ImportError:

@@ -17,10 +17,9 @@ from pathlib import Path
 from typing import Any, Iterator, Mapping, NamedTuple
 
 import pandas as pd
-import yaml
 
 from .measures import ATTACKED, KINDS
-from .points import Point
+from .points import Point, yaml_value
 from .report_page import Section, Table, sentence
 from .tables import Tables
 from .text import noun
@@ -88,7 +87,7 @@ def _judge(point: Point, ends: Mapping[str, pd.DataFrame], events: pd.DataFrame)
 def _of_verification(point: Point, ends: pd.DataFrame, said: Counter[str]) -> str | None:
     ends = ends[~ends["outcome"].isin(ATTACKED)]
     meant = ends[~ends["operation"].isin(PREPARING)]
-    if meant.empty and yaml.safe_load(point.yaml)["keyVerification"]["rounds"] == 0:
+    if meant.empty and yaml_value(point.yaml)["keyVerification"]["rounds"] == 0:
         meant = ends  # they are all that was wanted
         if meant.empty or meant["is_good"].any():
             return None
@@ -168,7 +167,7 @@ def _organizations(tables: Tables, number: int) -> dict[str, str]:
     """The organisation of each client, application and provider at a point, as the simulator spreads them."""
     point = next(point for point in tables.points if point.number == number)
     path = Path(tables.folder, point.folder, "scenario.yaml")
-    scenario = yaml.safe_load(point.yaml or (path.read_text(encoding="utf-8") if path.is_file() else "")) or {}
+    scenario = yaml_value(point.yaml or (path.read_text(encoding="utf-8") if path.is_file() else "")) or {}
     names = [entry["name"] for entry in _entries(scenario, "fabric", "organizations")]
     own: dict[str, Any] = {f"client{place}": None
                            for place in range(1, int((scenario.get("workload") or {}).get("clients") or 0) + 1)}

@@ -23,9 +23,8 @@ from functools import lru_cache
 from pathlib import Path, PurePath
 from typing import Any, Iterable, Mapping, Sequence
 
-import yaml
-
 from .places import PROFILES, VERSION
+from .points import yaml_value
 from .traces import Traces
 
 NAME = "manifest.json"
@@ -130,7 +129,7 @@ def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: t
     @param warnings what reading the scenario gave, which its resolved text no longer tells
     @param written keys of the scenario that somebody wrote: others have their values by default
     """
-    scenario = yaml.safe_load(scenario_yaml) or {}
+    scenario = yaml_value(scenario_yaml) or {}
     wall_seconds, cpu_seconds = (now - then for now, then in zip(clocks(), began))
     return {
         "digest": digest,
@@ -155,7 +154,7 @@ def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: t
 def of_sweep(scenario_yaml: str, points: Sequence[Any], repetitions: int,
              runs: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
     """The merged manifest of a finished sweep, from its runs' manifests in order."""
-    scenario = yaml.safe_load(scenario_yaml) or {}
+    scenario = yaml_value(scenario_yaml) or {}
     profiles: dict[str, str] = {}
     for run in runs:
         profiles.update(run["profileDigests"])

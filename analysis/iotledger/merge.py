@@ -13,11 +13,9 @@ import tempfile
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, BinaryIO, Callable, Mapping, Sequence
 
-import yaml
-
 from . import folders, manifest
 from .manifest import ResultError
-from .points import Point, cells, expand
+from .points import Point, cells, expand, yaml_value
 from .text import noun
 
 if TYPE_CHECKING:
@@ -67,7 +65,7 @@ def _publish(out: Path, runs: Sequence[tuple[Point, Path]], repetitions: int, sc
 
 def wants_parquet(scenario_yaml: str) -> bool:
     """Whether a resolved scenario asks for Parquet. @throws ResultError if nothing here writes that"""
-    if ((yaml.safe_load(scenario_yaml) or {}).get("results") or {}).get("format") != "parquet":
+    if ((yaml_value(scenario_yaml) or {}).get("results") or {}).get("format") != "parquet":
         return False
     from . import parquet
 
@@ -124,7 +122,7 @@ def withdraw_unfinished(out: Path) -> None:
 
 def points_of(facts: Mapping[str, Any], scenario_yaml: str) -> list[Point]:
     """The points that a sweep's manifest lists, their keys in the order of the scenario."""
-    keys = (yaml.safe_load(scenario_yaml) or {}).get("sweep") or {}
+    keys = (yaml_value(scenario_yaml) or {}).get("sweep") or {}
     return [Point(entry["point"], {key: entry["values"][key] for key in keys if key in entry["values"]},
                   entry["folder"], "") for entry in facts["points"]]
 

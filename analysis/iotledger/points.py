@@ -87,6 +87,11 @@ def cells(points: Sequence[Point]) -> dict[int, dict[str, str]]:
     return found
 
 
+def yaml_value(text: str) -> Any:
+    """What a text in YAML says. PyYAML's loader in C, where it has one, is ten times faster."""
+    return yaml.load(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader))
+
+
 def yaml_text(value: Any) -> str:
     """YAML of @p value on one line, in the order of its keys; numpy's numbers count as Python's."""
     text = yaml.dump(value, Dumper=_Dumper, default_flow_style=True, width=math.inf,

@@ -9,12 +9,11 @@ from pathlib import Path
 from typing import Any, Callable, Collection, Iterator, Sequence
 
 import pandas as pd
-import yaml
 
 from . import (attacks, blocks, course, events, failover, failures, operations, report_page, requests, resources, rounds,
                sequence, streams, summary, telemetry, transactions)
 from .figures import spoken
-from .points import Point
+from .points import Point, yaml_value
 from .report_page import Card, Section
 from .tables import Tables
 from .text import noun
@@ -97,7 +96,7 @@ def build(out: Path, points: Sequence[Point], repetitions: int, scenario_yaml: s
 
 def page(tables: Tables, numbers: pd.DataFrame, repetitions: int, scenario_yaml: str) -> dict[str, Any]:
     """What the template shows. @param numbers the summary"""
-    scenario = yaml.safe_load(scenario_yaml) or {}
+    scenario = yaml_value(scenario_yaml) or {}
     chapters = [(heading, [section for table, show in sections if table in tables
                            for section in show(tables, numbers)]) for heading, sections in SECTIONS]
     has_headings = sum(bool(sections) for _, sections in chapters[:-1]) > 1

@@ -12,7 +12,6 @@ from pathlib import Path
 from typing import Any, Mapping, NamedTuple, Sequence
 
 import pandas as pd
-from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from markupsafe import Markup
 
 from .figures import spoken
@@ -75,6 +74,8 @@ def render(shares: str = "", state: str = "", **page: Any) -> str:
 
 @lru_cache(maxsize=1)
 def _template() -> Any:
+    from jinja2 import Environment, FileSystemLoader, StrictUndefined  # the terminal does not wait for it
+
     environment = Environment(
         loader=FileSystemLoader(Path(__file__).with_name("templates")), autoescape=True,
         undefined=StrictUndefined, trim_blocks=True, lstrip_blocks=True)

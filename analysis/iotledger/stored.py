@@ -15,12 +15,9 @@ from dataclasses import dataclass, field
 from functools import lru_cache
 from typing import Any, Collection, Iterator, Mapping
 
-import yaml
-
-from .points import yaml_text
+from .points import yaml_text, yaml_value
 
 FORMAT = "results.format"  # of the merged tables: it changes no run
-LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)  # ten times faster, where PyYAML has it
 Pairs = dict[str, tuple[Any, Any]]  # what a key is there and here
 
 
@@ -73,7 +70,7 @@ def read_today(scenario_yaml: str) -> dict[str, Any] | None:
 @lru_cache(maxsize=64)
 def settings_in(scenario_yaml: str) -> dict[str, Any]:
     """The settings of a resolved scenario by dotted key, as a manifest's JSON has them."""
-    return dict(flat(json.loads(json.dumps(yaml.load(scenario_yaml, LOADER) or {}))))
+    return dict(flat(json.loads(json.dumps(yaml_value(scenario_yaml) or {}))))
 
 
 def flat(tree: Mapping[str, Any], prefix: str = "") -> Iterator[tuple[str, Any]]:
@@ -104,7 +101,7 @@ def _without_defaults(tree: Any, written: Collection[str] | None, name: str = ""
         said = {key: _without_defaults(value, written, prefix + key) if prefix + key != "sweep" else value
                 for key, value in tree.items() if is_said(prefix + key, value)}
         today = {} if written is not None else {
-            key: yaml.safe_load(default) for key in tree.keys() - said.keys() if (default := _row(prefix + key)[1])}
+            key: yaml_value(default) for key in tree.keys() - said.keys() if (default := _row(prefix + key)[1])}
         return {**said, **today}
     if isinstance(tree, list):
         return [_without_defaults(item, written, name) for item in tree]

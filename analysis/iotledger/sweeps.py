@@ -239,9 +239,9 @@ def _run_all(tasks: Sequence[Task], costs: Mapping[Task, float], jobs: int, exec
 
 @cache
 def _load_report() -> None:
-    """Has another thread load what makes the report, once: it takes a second, which the last runs hide."""
+    """Has another thread load what sums the runs up, once: it takes half a second, which the last runs hide."""
     def load() -> None:
-        from . import plots, report  # noqa: F401
+        from . import report  # noqa: F401
 
     threading.Thread(target=load).start()
 

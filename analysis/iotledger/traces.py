@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import asdict, dataclass, replace
 from typing import Any, Iterable, Mapping
 
-import yaml
+from .points import yaml_value
 
 
 @dataclass(frozen=True)
@@ -42,7 +42,7 @@ class Traces:
             raise ValueError("--export-blocks: expected a scenario with 'fabric', whose blocks "
                              "these are")
         if self.pcap or self.netanim:
-            network = yaml.safe_load(scenario.to_yaml()).get("network", {})
+            network = yaml_value(scenario.to_yaml()).get("network", {})
             levels = {link.get("fidelity") for link in [network, *network.get("links", [])]}
             if "message" in levels and (self.netanim or "packet" not in levels):
                 raise ValueError("--pcap, --netanim: expected network.fidelity packet: there are no packets "

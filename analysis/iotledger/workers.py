@@ -37,7 +37,7 @@ CARRIED = ("IOT_LEDGER_PROFILES", "LD_PRELOAD", "NS_GLOBAL_VALUE")
 # takes ever longer to find room, jemalloc does not. Of ns-3's schedulers, which all keep the same order, the
 # one on a priority queue costs least.
 SCHEDULER = "SchedulerType=ns3::PriorityQueueScheduler"
-ALLOCATORS = ("/usr/lib/*/libjemalloc.so.2", "/usr/lib*/libjemalloc.so.2")
+ALLOCATORS = (f"{glob.escape(sys.prefix)}/lib/libjemalloc.so.2", "/usr/lib/*/libjemalloc.so.2", "/usr/lib*/libjemalloc.so.2")
 
 
 def tuned_environment() -> dict[str, str]:
