@@ -66,14 +66,29 @@ class TraceHandlers
 
     void Connect(const Ptr<Object>& object) const
     {
-        for (const auto& [trace, handler] : m_handlers)
+        if (const TypeId type = object->GetInstanceTypeId(); type != m_type)
         {
-            object->TraceConnectWithoutContext(trace, handler);
+            m_type = type;
+            m_sources.clear();
+            for (const auto& handler : m_handlers)
+            {
+                m_sources.push_back(type.LookupTraceSourceByName(handler.first));
+            }
+        }
+        for (std::size_t i = 0; i < m_sources.size(); ++i)
+        {
+            if (m_sources[i])
+            {
+                m_sources[i]->ConnectWithoutContext(PeekPointer(object), m_handlers[i].second);
+            }
         }
     }
 
   private:
     std::vector<std::pair<std::string, CallbackBase>> m_handlers;
+    // ns-3 takes long to find a trace source by its name, so those of the last type are kept.
+    mutable TypeId m_type;
+    mutable std::vector<Ptr<const TraceSourceAccessor>> m_sources; //!< null: the type has none
 };
 
 } // namespace iotledger

@@ -52,6 +52,8 @@ IsMqttString(std::string_view text)
     {
         return false;
     }
+    const auto isPrintableAscii = [](char c) { return c >= ' ' && c <= '~'; };
+    text.remove_prefix(std::find_if_not(text.begin(), text.end(), isPrintableAscii) - text.begin());
     while (!text.empty())
     {
         const auto lead = static_cast<uint8_t>(text[0]);
@@ -68,8 +70,8 @@ IsMqttString(std::string_view text)
 bool
 IsMqttTopicName(std::string_view text)
 {
-    return !text.empty() && text.find_first_of("+#") == std::string_view::npos &&
-           IsMqttString(text);
+    return !text.empty() && text.find('+') == std::string_view::npos &&
+           text.find('#') == std::string_view::npos && IsMqttString(text);
 }
 
 bool

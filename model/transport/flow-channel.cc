@@ -701,8 +701,8 @@ FlowChannel::Take(const SharedBytes& message)
 {
     if (!m_assembler)
     {
-        const auto start = message.Slice(0, m_framing->GetHeaderLimit());
-        const auto extent = m_framing->Measure(start.GetHead(), start.GetHeadSize());
+        const auto size = std::min<std::size_t>(message.GetHeadSize(), m_framing->GetHeaderLimit());
+        const auto extent = m_framing->Measure(message.GetHead(), size);
         if (extent.verdict == MessageFraming::Verdict::KNOWN && extent.size == message.GetSize())
         {
             if (m_received)
