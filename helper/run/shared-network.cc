@@ -155,11 +155,6 @@ SharedNetwork::SharedNetwork(const Scenario& said, uint64_t number, const RunTra
         throw std::invalid_argument(
             "network.fidelity: expected packet, as packets are to be recorded");
     }
-    if (flows && !scenario.GetTime("network.link.delayCost").IsZero())
-    {
-        throw std::invalid_argument(
-            "network.fidelity: expected packet, as network.link.delayCost is that of packets");
-    }
     scenario.Configure(*resources, "results");
     resources->SetRun(run);
     resources->SetFlowNetwork(flows);

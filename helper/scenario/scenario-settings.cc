@@ -211,6 +211,23 @@ CheckNodes(const ScenarioValue& scenario,
     WarnOfNoEffect(scenario, settings, nodes, ineffective);
 }
 
+/// Refuses a program that delays packets where some nodes have none.
+void
+CheckDelayCost(const ScenarioSettings& settings)
+{
+    const std::string key = "network.link.delayCost";
+    const auto& cost = settings.values.at(key);
+    const bool hasMessages =
+        settings.values.at("network.fidelity").text == "message" ||
+        std::any_of(settings.links.begin(), settings.links.end(), [](const LinkOverride& link) {
+            return link.fidelity == "message";
+        });
+    if (hasMessages && !quantity::ParseTime(cost.text)->IsZero())
+    {
+        throw ScenarioError(cost.location, key, "0s with fidelity: message", cost.text);
+    }
+}
+
 /// Divides the list of faults in a scenario that has both devices and a ledger.
 /// @return the ledger's (see IsLedgerFault) if @p areLedgers, otherwise the devices'
 ScenarioValue
@@ -354,6 +371,7 @@ ReadSettings(const ScenarioValue& written, ScenarioRelations relations, CryptoPr
     if (isChecked)
     {
         settings.ledger.faults = PlaceLedgerFaults(settings.ledger.faults, members);
+        CheckDelayCost(settings);
         CheckNodes(scenario, nodes, settings);
     }
     if (isChecked && parts.Has("mqtt"))

@@ -100,8 +100,9 @@ def test_a_program_that_delays_packets_takes_its_time_for_each(tmp_path):
     assert 4 * 0.0005 <= longer < 12 * 0.0005  # two links there, two back; acknowledgements go by too
 
 
-def test_only_packets_can_be_delayed_by_a_program(tmp_path):
-    text = DELAYED.format(cost="1us").replace("transport: tls", "transport: tls, fidelity: message")
+@pytest.mark.parametrize("messages", ["fidelity: message", "links: [{ nodes: peer*, fidelity: message }]"])
+def test_only_packets_can_be_delayed_by_a_program(messages):
+    text = DELAYED.format(cost="1us").replace("transport: tls", f"transport: tls, {messages}")
 
-    with pytest.raises(ValueError, match="network.link.delayCost"):
-        il.run(il.Scenario.parse(text), out=tmp_path / "out")
+    with pytest.raises(il.ScenarioError, match=r":\d+: network.link.delayCost: expected 0s with fidelity: message"):
+        il.Scenario.parse(text)

@@ -33,6 +33,8 @@ class TrafficDraw(Draw):
         for part in BESIDE:
             if source.random() < 0.15:
                 base |= part
+        if "platform.duration" in base and "workload.rounds" in base:  # then the chaincode is the platform's
+            base["workload.rounds"] = [{**base["workload.rounds"][0], "operation": "registerDevice"}]
         super().__init__(source, {**base, "traffic.publishers": [{"interval": f"{self.duration}s"}]})
         publishers = [self.sender("traffic.publishers", self.duration, MOST_MESSAGES,
                                   topic=source.choice(TOPICS)) for _ in range(source.randint(1, 3))]
