@@ -42,8 +42,10 @@ def test_links_between_pages_lead_somewhere():
     for page in (ROOT / "doc").glob("*.rst"):
         text = page.read_text(encoding="utf-8")
         assert ":doc:" not in text
-        for target in re.findall(r"<([^>\s]+\.(?:rst|md|csv|yaml))>`_", text):
-            assert target.startswith("https:") or (page.parent / target).is_file(), (page.name, target)
+        for target, anchor in re.findall(r"<(?!https:)([^>\s]+\.(?:rst|md|csv|yaml|cff))(?:#(\S+))?>`_", text):
+            headings = re.findall(r"^(.+)\n[-~=]{4,}$", (page.parent / target).read_text(encoding="utf-8"), re.M)
+            anchors = [re.sub(r"[^\w -]", "", heading).replace(" ", "-").lower() for heading in headings]  # GitHub's
+            assert not anchor or anchor in anchors, (page.name, target)
 
 
 def test_the_table_of_parameters_is_that_of_the_program():
