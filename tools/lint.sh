@@ -6,11 +6,11 @@
 # and linters warn of, and types. Those that tools/not-linted.txt names are left alone.
 # shellcheck shell=bash disable=SC2154
 
-lint_packages=(clang-format clang-tidy shellcheck flake8 mypy)
+lint_packages=(clang-format clang-tidy shellcheck flake8 mypy python3-typeshed) # the last has the types of setuptools
 
 # Says what is wrong with a file, in the folder of the sources.
 lint_file() { # lint_file FILE
-    local compile=(-std=c++17 -I"$build/include" -I"$build/proto" -Itest/support)
+    local compile=(-std=c++17 -I"$build/include" -I"$build/proto" -Itest/support '-DIOT_LEDGER_TEST_DIR="test"')
     case $1 in
     *.cc)
         clang-format --dry-run --Werror "$1" && clang-tidy --quiet "$1" -- "${compile[@]}" 2>/dev/null
