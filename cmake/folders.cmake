@@ -10,6 +10,6 @@ set_property(
 )
 set_source_files_properties(
   test/model/mqtt/mosquitto-conversation-test.cc test/support/recorded-block.cc
-  test/helper/run/simulation-integration-test.cc
+  test/helper/run/simulation-integration-test.cc test/contrib/tree-integration-test.cc
   PROPERTIES COMPILE_DEFINITIONS "IOT_LEDGER_TEST_DIR=\"${CMAKE_CURRENT_SOURCE_DIR}/test\""
 )

@@ -59,7 +59,7 @@ build_tree() { # build_tree [CMAKE_OPTION]...
         # optimization without debugging symbols halves the time to build ns-3.
         "$python" ns3 configure -G Ninja -d default --disable-gtk --enable-tests --enable-examples \
             --enable-modules=iot-ledger --filter-module-examples-and-tests=iot-ledger -- \
-            -DCMAKE_CXX_FLAGS_RELWITHDEBINFO="-O1 -D_GLIBCXX_ASSERTIONS" "$@" \
+            -DCMAKE_CXX_FLAGS_RELWITHDEBINFO="-Og -D_GLIBCXX_ASSERTIONS" "$@" \
             >configure.log 2>&1 || { cat configure.log && return 1; }
     fi
     echo "iot-ledger: building in the ns-3 tree (minutes the first time)" >&2
@@ -68,13 +68,14 @@ build_tree() { # build_tree [CMAKE_OPTION]...
 
 # Builds what changed, runs the suite and the examples under ns-3's test.py, then tests what its users do.
 test_contrib() { # test_contrib REPORT (without .xml) [NS3]
-    # Other builds run all tests; what ns-3's own assertions say of us, whole runs show.
-    local tree ns3=${2:-} options=("-DIOT_LEDGER_TESTS=test/helper/run/|test/model/core/")
+    local tree ns3=${2:-} options=()
     if [[ -z $ns3 ]]; then
         fetch_ns3 || return 1
         ns3=$(dirname -- "$(compgen -G "$contrib/source/ns3-*/ns-3.*/test.py")") || return 1
         # As ns-3.46 is; the other builds are in C++17 and 20. ns-3.37 itself knows C++17 only.
         options+=(-DIOT_LEDGER_CXX_STANDARD=23)
+        # The other builds run all other tests with this release of ns-3.
+        options+=(-DIOT_LEDGER_TESTS=test/contrib/)
     fi
     tree=$contrib/trees/${ns3//\//_}
     link_tree "$ns3" "$tree"
