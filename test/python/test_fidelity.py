@@ -15,6 +15,7 @@ SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
 
 @pytest.mark.parametrize("name", ["quickstart", "sscp-topics", "fabric-quickstart", "platform-data",
                                   "telemetry"])
+@pytest.mark.long
 def test_messages_as_a_whole_agree_with_packets(name, tmp_path):
     (found,) = fidelity.compare(tmp_path, 2, [name])
     assert found.holds, found

@@ -119,6 +119,7 @@ def recorded(tmp_path_factory):
 
 
 @pytest.mark.parametrize("path", SCENARIOS, ids=lambda path: path.stem)
+@pytest.mark.long
 def test_a_recording_of_every_scenario_has_nothing_malformed(path, tmp_path):
     for number, scenario in enumerate(small_points(path)):
         result = il.run(scenario, out=tmp_path / str(number), pcap="broker")
@@ -137,6 +138,7 @@ def test_a_recording_of_every_scenario_has_nothing_malformed(path, tmp_path):
 
 # On TCP alone: what TLS carries, tshark cannot read.
 @pytest.mark.parametrize("path", LEDGERS, ids=lambda path: path.stem)
+@pytest.mark.long
 def test_a_recording_of_every_ledger_has_nothing_malformed(path, tmp_path):
     scenario = il.Scenario.load(path)
     axes = {key: values[0] for key, values in scenario.axes.items()}

@@ -121,6 +121,7 @@ def test_the_shipped_testbed_is_what_the_fit_writes(tmp_path):
     assert again.read_text(encoding="utf-8") == shipped
 
 
+@pytest.mark.long
 def test_the_tables_in_the_doc_are_what_the_command_finds(tmp_path, capsys):
     assert cli.main(["reproduce", "mqtt", "--out", str(tmp_path)]) == 0
 

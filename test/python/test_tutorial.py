@@ -7,11 +7,14 @@ import re
 import subprocess
 from pathlib import Path
 
+import pytest
+
 ROOT = Path(__file__).resolve().parents[2]
 BLOCK = re.compile(r"^\.\. code-block:: (\w+)\n\n((?:   .*\n|\n)+)", re.MULTILINE)
 COMMAND = re.compile(r"^\$ (.+)\n", re.MULTILINE)
 
 
+@pytest.mark.long
 def test_the_tutorial_prints_what_it_says(tmp_path):
     text = (ROOT / "doc" / "tutorial.rst").read_text(encoding="utf-8")
     for name in ("iot-ledger", "analysis", "examples"):
