@@ -61,6 +61,11 @@ iot_ledger_find_way(iot_ledger_way_to_data "${iot_ledger_package}" "${iot_ledger
 configure_file(cmake/installed.py.in installed.py @ONLY)
 install(FILES "${CMAKE_BINARY_DIR}/installed.py" DESTINATION "${iot_ledger_package}")
 
+# A user who may not write there would compile the Python files anew for every run.
+install(CODE "execute_process(COMMAND \"${Python_EXECUTABLE}\" -m compileall -q --invalidation-mode checked-hash
+              -d iotledger \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/${iot_ledger_package}\")"
+)
+
 iot_ledger_find_way(iot_ledger_way_to_python "${CMAKE_INSTALL_BINDIR}" "${IOT_LEDGER_PYTHON_FOLDER}")
 configure_file(cmake/iot-ledger.in iot-ledger @ONLY)
 install(PROGRAMS "${CMAKE_BINARY_DIR}/iot-ledger" DESTINATION "${CMAKE_INSTALL_BINDIR}")

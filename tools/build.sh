@@ -22,7 +22,8 @@ mpi_packages=(python3-mpi4py openmpi-bin)
 
 # What only the tests need, to compare with: tshark judges packets, mosquitto is a real broker, doxygen is
 # what ns-3 makes its manual of classes with.
-test_packages=(doxygen mosquitto tshark python3-docutils python3-pytest-xdist "${dask_packages[@]}" "${mpi_packages[@]}")
+test_packages=(doxygen mosquitto tshark python3-docutils python3-pytest-xdist python3-venv python3-wheel git
+    "${dask_packages[@]}" "${mpi_packages[@]}")
 
 cmake_options=() # of the build in hand
 
@@ -68,7 +69,11 @@ is_configured() { # is_configured SOURCE BUILD
 # Brings the named targets up to date; silent when they are.
 build_targets() { # build_targets TARGET...
     set_up "${packages[@]}"
-    mkdir -p "$build"
+    if ! mkdir -p "$build" 2>/dev/null || [[ ! -w $build ]]; then # another user's folder serves as it is
+        [[ $(ninja -C "$build" -n "$@" 2>&1) == *"ninja: no work to do."* ]] ||
+            die 1 "you may not write to $build; its owner has to run './iot-ledger build' first"
+        return
+    fi
     {
         flock 9 # two commands started together build once
         if ! is_configured "$root" "$build"; then

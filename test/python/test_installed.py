@@ -6,12 +6,16 @@
 import os
 import re
 import subprocess
+import tempfile
 from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.long
+
 ROOT = Path(__file__).resolve().parents[2]
 DRIVER = ROOT / "iot-ledger"
+NOBODY = ("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups")
 VERSION = re.findall("^version: (.+)$", (ROOT / "CITATION.cff").read_text(), re.MULTILINE)[0]
 
 
@@ -31,11 +35,19 @@ def prefix(tmp_path_factory):
     return folder
 
 
-def check_program(program, folder):
-    assert run(program, "--version", cwd=folder) == f"iot-ledger {VERSION}\n"
-    assert "pubcheck" in run(program, "run", "quickstart", cwd=folder)
-    assert "transfer" in run(program, "run", "fabric-quickstart", cwd=folder)
+def check_program(program, folder, user=()):
+    assert run(*user, program, "--version", cwd=folder) == f"iot-ledger {VERSION}\n"
+    assert "pubcheck" in run(*user, program, "run", "quickstart", cwd=folder)
+    assert "transfer" in run(*user, program, "run", "fabric-quickstart", cwd=folder)
     assert (folder / "results" / "fabric-quickstart" / "report.html").is_file()
+
+
+def test_the_built_sources_serve_another_user():
+    if os.geteuid() or subprocess.run([*NOBODY, "test", "-x", DRIVER], check=False).returncode:
+        pytest.skip("needs root, and sources that others may read")
+    with tempfile.TemporaryDirectory() as folder:  # pytest's own are closed to others
+        os.chmod(folder, 0o777)
+        check_program(DRIVER, Path(folder), [*NOBODY, "env", f"HOME={folder}"])
 
 
 def test_below_a_prefix(prefix, tmp_path):
@@ -51,9 +63,10 @@ def test_as_a_debian_package(tmp_path):
     assert "libns3." in run("dpkg-deb", "--field", package, "Depends", cwd=tmp_path)
 
 
-def test_by_pip(tmp_path):
+@pytest.mark.parametrize("source", [ROOT, f"git+{ROOT.as_uri()}"], ids=["folder", "git"])
+def test_by_pip(source, tmp_path):
     run("/usr/bin/python3", "-m", "venv", "--system-site-packages", tmp_path / "own", cwd=tmp_path)
-    run(tmp_path / "own" / "bin" / "pip", "install", "--no-build-isolation", "--no-index", ROOT, cwd=tmp_path)
+    run(tmp_path / "own" / "bin" / "pip", "install", "--no-build-isolation", "--no-index", source, cwd=tmp_path)
 
     check_program(tmp_path / "own" / "bin" / "iot-ledger", tmp_path)
     python = tmp_path / "own" / "bin" / "python"
