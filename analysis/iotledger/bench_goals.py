@@ -15,9 +15,11 @@ from rich.console import Console
 from rich.markup import escape
 from rich.table import Table
 
+from .places import DATA
 from .workers import how_ended, tuned_environment
 
-PROGRAMS = Path(__file__).resolve().parents[2] / "build" / "bench"
+DRIVER = DATA / "iot-ledger"
+PROGRAMS = DATA / "build" / "bench"
 
 
 class BenchError(RuntimeError):

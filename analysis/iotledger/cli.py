@@ -11,6 +11,7 @@ from __future__ import annotations
 import argparse
 import fnmatch
 import errno
+import gc
 import io
 import os
 import platform
@@ -40,6 +41,7 @@ class Parser(argparse.ArgumentParser):
 
 def main(arguments: Sequence[str] | None = None, run_point: str = RUN_POINT) -> int:
     """Runs a command. @param run_point `module:function` that makes one run in a worker process"""
+    gc.set_threshold(10_000)  # at Python's 700, a tenth of a small run goes into searching what libraries load
     _prepare_streams()
     arguments = sys.argv[1:] if arguments is None else arguments
     options = make_parser().parse_args([_utf8(text) for text in arguments])
@@ -154,7 +156,7 @@ def make_parser() -> argparse.ArgumentParser:
     calibrate.set_defaults(command=calibrate_command)
 
     bench = commands.add_parser("bench", help="what simulating costs, beside a bare ns-3 program")
-    bench.add_argument("what", nargs="?", choices=("verification", "ledger", "scale", "all"), default="all")
+    bench.add_argument("what", nargs="?", choices=("answer", "verification", "ledger", "scale", "all"), default="all")
     bench.add_argument("--repetitions", metavar="N", type=_count, default=3)
     bench.add_argument("--out", metavar="DIR", type=_path, default=Path("results/bench"))
     bench.set_defaults(command=bench_command)
@@ -375,11 +377,12 @@ def _calibrate_broker(path: str, progress: Callable[[str, float], None]) -> None
 
 def bench_command(options: argparse.Namespace) -> int:
     """Measures what simulating costs."""
-    from . import bench, bench_ledger, bench_scale
+    from . import bench, bench_answer, bench_ledger, bench_scale
     from .bench_goals import BenchError
 
     try:
-        for name, part in (("verification", bench), ("ledger", bench_ledger), ("scale", bench_scale)):
+        for name, part in (("answer", bench_answer), ("verification", bench), ("ledger", bench_ledger),
+                           ("scale", bench_scale)):
             if options.what in (name, "all"):
                 part.run(options.out, options.repetitions)
     except BenchError as error:

@@ -71,7 +71,7 @@ def _libraries(has_ledger: bool) -> list[Path]:
         maps = Path("/proc/self/maps").read_text(encoding="utf-8")
     except OSError:
         return []
-    files = {Path(fields[5]) for line in maps.splitlines() if len(fields := line.split(maxsplit=5)) == 6}
+    files = {Path(line.split(maxsplit=5)[-1]) for line in maps.splitlines() if "iot-ledger" in line}
     own = {file for file in files if "iot-ledger" in file.name and file.name != LEDGER_LIBRARY}
     beside = {file.with_name(LEDGER_LIBRARY) for file in own if has_ledger}
     return sorted(file for file in own | beside if file.is_file())

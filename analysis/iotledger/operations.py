@@ -18,6 +18,14 @@ from .tables import Tables, by_quantity, points_in
 from .text import human, interval, print_table
 
 CAUGHT, MISSED = "tampered-send-caught", "tampered-send-missed"  # events of wrong keys
+MEANINGS = {  # of operations, below the terminal's table; doc/protocols.rst has more
+    "register": "a device makes a pair of keys, and the broker tells the others the public one",
+    "topic-register": "the broker makes a pair of keys for a topic, and tells everyone the public one",
+    "topic-subscribe": "a device gets the private key of a topic",
+    "pubcheck": "a device makes sure that its copy of a public key is right",
+    "datasend": "a device encrypts data with such a key, and sends it to another device",
+    "topic-send": "a device encrypts data with such a key, and sends it to a topic's subscribers",
+}
 
 
 def quantities(tables: Tables) -> Iterator[Quantity]:
@@ -51,6 +59,9 @@ def print_summary(tables: Tables, summary: pd.DataFrame) -> None:
         head.append("caught")
         rows = [[*row, _caught_share(found, point)] for row, point in zip(rows, points_in(summary))]
     print_table("mean latency ± 95 % confidence interval (operations)", head, rows)
+    for kind in kinds:
+        if kind in MEANINGS:
+            print(f"{kind}: {MEANINGS[kind]}")
 
 
 def _cell(found: dict, counts: pd.DataFrame, point: int, kind: str) -> str | Text:

@@ -19,7 +19,7 @@ import pandas
 import pytest
 from fake_sweep import ANALYSIS, HERE, RUN_POINT, TWO_AXES, digests, fake  # noqa: F401
 from fake_sweep import make_older, quick, stamps  # noqa: F401
-from iotledger import bench, bench_ledger, bench_scale, cli, failures
+from iotledger import bench, bench_answer, bench_ledger, bench_scale, cli, failures
 from iotledger.points import Point
 from iotledger.result import Result
 from iotledger.tables import Tables
@@ -557,6 +557,29 @@ print(json.dumps(dict(cpu_s=cost or 1, wall_s=1, simulated_s=80,
                       events=100 + devices * int(arguments.get("keyVerification.rounds", 1)),
                       rss_bytes=9000 * devices)))
 """
+
+
+def test_bench_of_an_answer_counts_children_and_what_comes_after_the_table(tmp_path, monkeypatch):
+    driver = tmp_path / "iot-ledger"
+    driver.write_text(f"""#!{sys.executable}
+import json, os, sys, time
+if not os.fork():
+    while time.process_time() < 0.3: pass
+    os._exit(0)
+os.wait()
+with open(sys.argv[-1] + "/manifest.json", "w") as file:
+    json.dump(dict(format=1, files=dict(), scenario=dict(), cpuSeconds=0.25), file)
+print("└─┘", flush=True)
+time.sleep(0.2)
+while time.process_time() < 0.3: pass
+""", encoding="utf-8")
+    driver.chmod(0o755)
+    monkeypatch.setattr(bench_answer, "DRIVER", driver)
+
+    assert call("bench", "answer", "--out", tmp_path, "--repetitions", 1) == 0
+
+    (found,) = json.loads((tmp_path / "answer.json").read_text(encoding="utf-8"))["rows"]
+    assert found == pytest.approx({"simulation_s": 0.25, "answer_s": 0.35, "all_s": 0.6}, abs=0.15)
 
 
 def test_bench_of_scale_takes_the_set_up_off_a_round(tmp_path, monkeypatch, capfd):
