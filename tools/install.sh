@@ -49,15 +49,40 @@ install_program() { # install_program [--prefix DIR | --into-python DIR]
     (cd / && "$python" -c "import iotledger") 2>/dev/null || echo "python:  PYTHONPATH=$prefix/$folder"
 }
 
-make_package() { # make_package [--quick]
-    if [[ ${1:-} == --quick ]]; then
+# Builds and tests conda packages of the program and of ns-3, in a folder that serves as a channel.
+make_conda_packages() {
+    local channel=$root/build-conda
+    PATH=$PATH:$build/rattler-build/bin
+    if ! command -v rattler-build >/dev/null; then
+        command -v micromamba >/dev/null || die 1 "install rattler-build or micromamba first"
+        micromamba create --yes --quiet --prefix "$build/rattler-build" --override-channels --channel conda-forge \
+            rattler-build >&2 || die 1 "could not install rattler-build"
+    fi
+    # shellcheck source=tools/contrib.sh
+    source "$root/tools/contrib.sh"
+    if [[ ! -v NS3_URL ]] && command -v apt-get >/dev/null && fetch_ns3; then
+        local archive=$contrib/source/ns3_3.37.orig.tar.bz2
+        [[ ! -f $archive ]] || export NS3_URL=file://$archive
+    fi
+    rm -f -- "$channel"/*/{iot-ledger-[0-9]*.conda,repodata*} # only the package of ns-3 is kept
+    IOT_LEDGER_VERSION=$(sed -n 's/^version: //p' "$root/CITATION.cff") rattler-build build --skip-existing=local \
+        --recipe "$root/tools/conda" --channel conda-forge --output-dir "$channel" >&2 ||
+        die 1 "could not make the conda packages"
+    echo "channel: $channel"
+}
+
+make_package() { # make_package [--quick | --conda]
+    if [[ $* == --conda ]]; then
+        make_conda_packages
+        return
+    elif [[ ${1:-} == --quick ]]; then
         shift
     else
         build=$root/build-package
         # shellcheck disable=SC2034 # build_targets reads it
         cmake_options=(-DIOT_LEDGER_OPTIMIZATION=-O3)
     fi
-    [[ $# -eq 0 ]] || die 2 "'package' takes --quick, got '$1'"
+    [[ $# -eq 0 ]] || die 2 "'package' takes --quick or --conda, got '$1'"
     set_up dpkg-dev
     rm -rf -- "$build/package"
     with_layout /usr "$(find_python_folder /usr)" "" \

@@ -1,0 +1,90 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+
+# For rattler-build. conda-forge has no ns-3, so the modules that iot-ledger needs are a package of their own.
+context:
+  version: ${{ env.get("IOT_LEDGER_VERSION") }}
+  ns3: "3.37"
+
+recipe:
+  name: iot-ledger
+
+outputs:
+  - package:
+      name: iot-ledger-ns3
+      version: ${{ ns3 }}
+    source:
+      url: ${{ env.get("NS3_URL", default="https://www.nsnam.org/releases/ns-allinone-3.37.tar.bz2") }}
+      sha256: dfa5ca1994ff3dbe1d4b23cef54e05e6079f5707a2ed6055f717bdd5b458c38d # of Debian's ns3_3.37.orig.tar.bz2
+    build:
+      script:
+        - >-
+          cmake $CMAKE_ARGS -G Ninja -S ns-${{ ns3 }} -B built -DCMAKE_BUILD_TYPE=release
+          "-DNS3_ENABLED_MODULES=internet;point-to-point" -DNS3_{EMU,GSL,GTK3,SQLITE,TAP,VISUALIZER,WARNINGS}=OFF
+          -DCMAKE_DISABLE_FIND_PACKAGE_{Boost,LibXml2,Python3}=ON
+        - cmake --build built --parallel $CPU_COUNT --target install
+    requirements:
+      build:
+        - ${{ compiler("c") }}
+        - ${{ compiler("cxx") }}
+        - ${{ stdlib("c") }}
+        - cmake 3.*
+        - ninja
+        - pkg-config
+    about:
+      summary: The modules internet and point-to-point of the network simulator ns-3, and what they need
+      license: GPL-2.0-only
+      license_file: ns-${{ ns3 }}/LICENSE
+
+  - package:
+      name: iot-ledger
+      version: ${{ version }}
+    source:
+      path: ../..
+    build:
+      script:
+        - >-
+          cmake $CMAKE_ARGS -G Ninja -S . -B built -DCMAKE_PREFIX_PATH=$PREFIX -DPython_EXECUTABLE=$PYTHON
+          -DIOT_LEDGER_OPTIMIZATION=-O3
+        - cmake --build built --parallel $CPU_COUNT --target runtime iot-ledger-fabric
+        - cmake --install built
+    requirements:
+      build:
+        - ${{ compiler("c") }}
+        - ${{ compiler("cxx") }}
+        - ${{ stdlib("c") }}
+        - cmake 3.*
+        - ninja
+        - pkg-config
+      host:
+        - ${{ pin_subpackage("iot-ledger-ns3", exact=True) }}
+        - libabseil
+        - libboost-headers
+        - libnghttp2
+        - libprotobuf
+        - nlohmann_json
+        - openssl 3.*
+        - pybind11
+        - python
+        - yaml-cpp
+        - zlib
+      run:
+        - ${{ pin_subpackage("iot-ledger-ns3", exact=True) }}
+        - jinja2
+        - libjemalloc
+        - matplotlib-base
+        - numpy
+        - pandas
+        - python
+        - pyyaml
+        - rich
+    tests:
+      - script:
+          - iot-ledger run quickstart
+          - iot-ledger run fabric-quickstart
+          - python -c "import iotledger; assert iotledger.__version__ == '${{ version }}'"
+    about:
+      summary: Simulates secured IoT messaging with ns-3
+      license: GPL-2.0-only
+      license_file: [LICENSE, LICENSE-OpenSSL-exception]
