@@ -230,8 +230,19 @@ ServiceApplication::HandleEvent(const PlatformEvent& event)
     m_sdk->GetRequest(
         pending->call.id,
         m_life.Bind([this, pending](const TransactionResult& result, const auto& exchange) {
-            exchange && exchange->response ? HandleFetched(pending, *exchange->response)
-                                           : Fail(pending, result);
+            if (!exchange)
+            {
+                Fail(pending, result);
+            }
+            else if (exchange->response)
+            {
+                HandleFetched(pending, *exchange->response);
+            }
+            else // another peer has answered than that which told of the response
+            {
+                m_seen.erase(pending->call.service);
+                End(pending, "failed", "RESPONSE_NOT_FOUND");
+            }
         }));
 }
 

@@ -5,6 +5,7 @@
 
 import re
 
+import iotledger as il
 import pandas
 import pytest
 from iotledger import figures, report, report_figures, summary
@@ -47,6 +48,18 @@ def test_of_requests_that_all_failed_there_is_no_latency(tmp_path):
     (tmp_path / "requests.csv").write_text(HEAD + "1,1,0" + "," * (COUNT + 1) + "60,timeout\n", encoding="utf-8")
     report.build(tmp_path, [Point(1, {}, "0001", "")], 1, "name: x\n")
     assert not (tmp_path / "latency.png").exists()
+
+
+@pytest.mark.parametrize("version, codes", [("2.4", {"RESPONSE_NOT_FOUND"}), ("2.5", set())])
+def test_a_read_from_a_peer_that_lags_is_named(version, codes):
+    """Up to Fabric 2.4.8 a gateway takes its own peer's height from gossip, and may prefer another peer."""
+    rows = il.run(il.Scenario.parse(f"""
+        network: {{ fidelity: message, links: [{{ nodes: peer2.*, delay: 30ms }}] }}
+        fabric: {{ version: "{version}", BatchTimeout: 500ms }}
+        platform: {{ duration: 20s, providers: {{ count: 2, services: lock }},
+                    applications: {{ count: 4, service: lock, interval: 1s }} }}""")).requests
+
+    assert set(rows.loc[rows["outcome"] == "failed", "code"]) == codes
 
 
 def test_two_numeric_keys_make_a_map(tmp_path):
