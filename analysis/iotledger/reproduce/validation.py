@@ -88,7 +88,8 @@ def run(out: Path, jobs: int | None, folder: Path, stream: IO[str] | None = None
     rows = compare(runs, [measure(out, first[run.name]) for run in runs])
     write_csv(rows, out / "comparison.csv")
     print_results(rows, stream)
-    print(tell_repeats(runs, first), file=stream)
+    if any(first[run.name] is not run for run in runs):
+        print(tell_repeats(runs, first), file=stream)
     print(f"results: {out / 'comparison.csv'}")
 
 
