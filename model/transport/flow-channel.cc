@@ -701,8 +701,9 @@ FlowChannel::Take(const SharedBytes& message)
 {
     if (!m_assembler)
     {
-        const auto size = std::min<std::size_t>(message.GetHeadSize(), m_framing->GetHeaderLimit());
-        const auto extent = m_framing->Measure(message.GetHead(), size);
+        // The head of the whole would be a copy of a payload that all its receivers share.
+        const auto start = message.Slice(0, m_framing->GetHeaderLimit());
+        const auto extent = m_framing->Measure(start.GetHead(), start.GetHeadSize());
         if (extent.verdict == MessageFraming::Verdict::KNOWN && extent.size == message.GetSize())
         {
             if (m_received)

@@ -303,6 +303,27 @@ TEST_F(MixedTransportTest, NobodyIsAcceptedWhereNobodyListens)
               std::vector<MessageChannel::CloseReason>(2, MessageChannel::CloseReason::REFUSED));
 }
 
+// Otherwise the keys that all of N devices get would be copied N times.
+TEST_F(MixedTransportTest, ALongPayloadWithoutPacketsIsNotCopied)
+{
+    BuildMixed(CreateObject<StarTopology>(), {});
+    Listen();
+    const SharedBytes payload(std::string(5000, 'x'));
+    SharedBytes received;
+    m_onAccepted = [&](Ptr<MessageChannel> channel) {
+        channel->SetReceivedCallback([&](const SharedBytes& message) { received = message; });
+    };
+    Ptr<MessageChannel> channel;
+    Simulator::Schedule(Time(), [&] {
+        channel = Connect(0);
+        channel->Send(ByteWriter().U32(LengthFraming::HEADER + 5000).Bytes(payload).Take());
+    });
+    Simulator::Stop(Seconds(1));
+    Simulator::Run();
+
+    EXPECT_EQ(received.Slice(LengthFraming::HEADER, 5000).GetHead(), payload.GetHead());
+}
+
 TEST(MixedTransport, PacketsAndMessagesWaitForEachOther)
 {
     constexpr uint32_t LARGE = 200000; // 160 ms of the link, every 250 ms
