@@ -11,7 +11,7 @@ contrib=$root/build-contrib
 # Fetches Debian's ns-3 source package, leaving the system's apt configuration and lists alone.
 fetch_ns3() {
     [[ ! -d $contrib/source ]] || return 0
-    set_up dpkg-dev
+    set_up dpkg-dev python3
     echo "iot-ledger: fetching the ns-3 source" >&2
     local work=$contrib/fetch list
     rm -rf -- "$work"

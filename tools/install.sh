@@ -5,8 +5,13 @@
 # The install and package commands, for the driver (which sets root, build, python, die and build_targets).
 # shellcheck shell=bash disable=SC2154
 
+tell_version() {
+    sed -n 's/^version: //p' "$root/CITATION.cff"
+}
+
 # Where Python looks for packages below a prefix, as seen from there.
 find_python_folder() { # find_python_folder PREFIX
+    set_up "${packages[@]}" # a new machine has no Python yet
     "$python" - "$1" <<'SCRIPT'
 import site
 import sys
@@ -65,7 +70,7 @@ make_conda_packages() {
         [[ ! -f $archive ]] || export NS3_URL=file://$archive
     fi
     rm -f -- "$channel"/*/{iot-ledger-[0-9]*.conda,repodata*} # only the package of ns-3 is kept
-    IOT_LEDGER_VERSION=$(sed -n 's/^version: //p' "$root/CITATION.cff") rattler-build build --skip-existing=local \
+    IOT_LEDGER_VERSION=$(tell_version) rattler-build build --skip-existing=local \
         --recipe "$root/tools/conda" --channel conda-forge --output-dir "$channel" >&2 ||
         die 1 "could not make the conda packages"
     echo "channel: $channel"
