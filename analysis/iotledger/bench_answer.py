@@ -12,7 +12,8 @@ import tempfile
 from pathlib import Path
 
 from . import manifest
-from .bench_goals import DRIVER, BenchError, Goal, publish
+from .bench_goals import BenchError, Goal, publish
+from .places import DRIVER
 
 ARGUMENTS = ("run", "quickstart", "--set", "sweep={}", "--set", "keyVerification.devices=3")
 TABLE_END = "\N{BOX DRAWINGS LIGHT UP AND RIGHT}"

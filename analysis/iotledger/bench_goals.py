@@ -18,7 +18,6 @@ from rich.table import Table
 from .places import DATA
 from .workers import how_ended, tuned_environment
 
-DRIVER = DATA / "iot-ledger"
 PROGRAMS = DATA / "build" / "bench"
 
 

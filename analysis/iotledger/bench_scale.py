@@ -19,7 +19,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Mapping, Sequence
 
-from .bench_goals import DRIVER, PROGRAMS, BenchError, Goal, ask_scenario, publish
+from .bench_goals import PROGRAMS, BenchError, Goal, ask_scenario, publish
+from .places import DRIVER
 from .progress import for_stream
 
 ROOT = Path(__file__).resolve().parents[2]

@@ -25,6 +25,7 @@ from . import interrupts, places
 
 DONE, FAILED, BAD_INPUT = 0, 1, 2
 RUN_POINT = "iotledger.worker:run_point"
+NOT_INSTALLED = "its programs are not installed; run it as ./iot-ledger in the folder of the sources"
 FAULTS = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG, errno.EIO, errno.EPIPE)  # no user's mistake
 
 
@@ -380,6 +381,8 @@ def bench_command(options: argparse.Namespace) -> int:
     from . import bench, bench_answer, bench_ledger, bench_scale
     from .bench_goals import BenchError
 
+    if not places.DRIVER.is_file():
+        raise BadInput(f"bench: {NOT_INSTALLED}")
     try:
         for name, part in (("answer", bench_answer), ("verification", bench), ("ledger", bench_ledger),
                            ("scale", bench_scale)):
@@ -399,6 +402,12 @@ def reproduce_command(options: argparse.Namespace) -> int:
 
     if options.runs is not None and options.what != "validation":
         raise BadInput("reproduce: --runs goes with 'validation'")
+    has_tcp = options.what in ("tcp", "all")
+    if has_tcp and not places.DRIVER.is_file():
+        if options.what == "tcp":
+            raise BadInput(f"reproduce tcp: {NOT_INSTALLED}")
+        _warn([f"reproduce tcp is left out: {NOT_INSTALLED}"])
+        has_tcp = False
     _core()
     code = DONE
     if options.what in ("mqtt", "all"):
@@ -411,7 +420,7 @@ def reproduce_command(options: argparse.Namespace) -> int:
         out = options.out / "validation"
         runs = options.runs or validation.MEASURED
         code = _reproduce(out, lambda: validation.run(out, options.jobs, runs))
-    if code == DONE and options.what in ("tcp", "all"):
+    if code == DONE and has_tcp:
         out = options.out / "tcp"
         code = _reproduce(out, lambda: tcp.run(out, options.jobs))
     if code == DONE and options.what in ("fidelity", "all"):

@@ -9,9 +9,7 @@ import os
 import subprocess
 import sys
 
-from .places import DATA
-
-DRIVER = DATA / "iot-ledger"
+from .places import DRIVER
 
 
 def build() -> None:

@@ -14,6 +14,7 @@ except ImportError:
     DATA = Path(__file__).resolve().parents[2]
     VERSION = re.findall("^version: (.+)$", (DATA / "CITATION.cff").read_text(encoding="utf-8"), re.MULTILINE)[0]
 
+DRIVER = DATA / "iot-ledger"  # is there only in the folder of the sources
 PROFILES = DATA / "profiles"
 SCENARIOS = DATA / "scenarios"
 

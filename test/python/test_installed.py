@@ -79,6 +79,15 @@ def test_a_scenario_of_ones_own_goes_before_a_shipped_one(prefix, tmp_path):
     assert "results/mine/" in run(prefix / "bin" / "iot-ledger", "run", "quickstart", cwd=tmp_path)
 
 
+@pytest.mark.parametrize("command", [["bench"], ["reproduce", "tcp"]])
+def test_commands_that_need_the_sources_say_so(command, prefix, tmp_path):
+    done = subprocess.run([prefix / "bin" / "iot-ledger", *command], cwd=tmp_path, capture_output=True, text=True,
+                          check=False)
+
+    assert (done.returncode, done.stderr.count("\n")) == (2, 1)
+    assert "in the folder of the sources" in done.stderr
+
+
 def test_ones_own_program_by_cmake(prefix, tmp_path):
     (tmp_path / "CMakeLists.txt").write_text(f"""
         cmake_minimum_required(VERSION 3.20)
