@@ -7,6 +7,7 @@
 # shellcheck shell=bash disable=SC2154
 
 sanitized=$root/build-sanitize
+sanitize_packages=(clang libclang-rt-dev)
 # Keeping little of each allocation's history doubles the speed. To see all of it: ASAN_OPTIONS=''
 export ASAN_OPTIONS=${ASAN_OPTIONS-malloc_context_size=2:quarantine_size_mb=32}
 # The last two alter messages of whole runs.
@@ -18,8 +19,15 @@ build_sanitized() { # build_sanitized TARGET...
     # In C++20, as ns-3.41 is; the plain build is in C++17, that in an ns-3 tree in C++23.
     local cmake_options=(-DCMAKE_BUILD_TYPE=Sanitize -DCMAKE_C_COMPILER=clang -DCMAKE_CXX_COMPILER=clang++
         -DCMAKE_CXX_STANDARD=20)
-    set_up clang libclang-rt-dev
+    set_up "${sanitize_packages[@]}"
     build_targets "$@"
+}
+
+# Builds in the background, with the time that other tests leave to the cores. Who needs the result waits for
+# its lock, and meets any error again.
+prepare_sanitized() {
+    set_up "${sanitize_packages[@]}"
+    (renice -n 19 -p $BASHPID && build_sanitized iot-ledger-{unit,integration}-tests fuzzers) &>/dev/null &
 }
 
 # Lets one fuzzer run from its seeds and what it found before.
