@@ -119,6 +119,9 @@ uint32_t
 LinuxTcpSocket::SendDataPacket(SequenceNumber32 seq, uint32_t maxSize, bool withAck)
 {
     const bool isNew = seq >= m_tcb->m_highTxMark;
+    // A server's socket of ns-3 does not note that its SYN is acknowledged, and so asserts that the
+    // first window ends a byte earlier than it does.
+    m_highRxAckMark = std::max(m_highRxAckMark.Get(), m_txBuffer->HeadSequence());
     const uint32_t sent = TcpSocketBase::SendDataPacket(seq, maxSize, withAck);
     if (withAck)
     {

@@ -8,9 +8,15 @@
 // itself.
 
 #include "scenario-run.h"
+#include "small-network.h"
+
+#include "ns3/star-topology.h"
 
 #include <algorithm>
 #include <gtest/gtest.h>
+
+using namespace ns3;
+using namespace ns3::iotledger;
 
 namespace
 {
@@ -55,7 +61,6 @@ ListShippedRuns()
 
 TEST(Ns3Tree, ShippedScenariosRunByPacketsAndByWholeMessages)
 {
-    using namespace ns3::iotledger;
     const auto folder = std::filesystem::canonical(IOT_LEDGER_TEST_DIR "/../scenarios");
     for (auto run : ListShippedRuns())
     {
@@ -74,4 +79,25 @@ TEST(Ns3Tree, ShippedScenariosRunByPacketsAndByWholeMessages)
             EXPECT_GT(std::count(table.begin(), table.end(), '\n'), 1);
         }
     }
+}
+
+using Ns3TreeTcp = SmallNetwork;
+
+TEST_F(Ns3TreeTcp, AServerThatSpeaksFirstMayFillTheWindow)
+{
+    constexpr uint32_t WINDOW = 4096; // [B]
+    m_tcp->SetAttribute("ReceiveBuffer", UintegerValue(WINDOW));
+    Build(CreateObject<StarTopology>(), 1);
+    Listen();
+    m_onAccepted = [](Ptr<MessageChannel> end) { end->Send(LengthFraming::Make(WINDOW, 1)); };
+    Ptr<MessageChannel> channel;
+    uint64_t received = 0; // [B]
+    Simulator::Schedule(Time(), [&] {
+        channel = Connect(0);
+        channel->SetReceivedCallback([&](const SharedBytes& bytes) { received = bytes.GetSize(); });
+    });
+    Simulator::Stop(Seconds(1));
+    Simulator::Run();
+
+    EXPECT_EQ(received, WINDOW);
 }
