@@ -245,10 +245,9 @@ def _faster_way(scenario: Any, needs_packets: bool) -> str:
     if (needs_packets or scenario.get("network.fidelity") != "packet"
             or any(axis.key == "network.fidelity" for axis in scenario.axes)):
         return ""
-    from .reproduce import fidelity
+    from .points import expected_gain
 
-    times = int(fidelity.expected_gain(scenario))  # found in small runs, which gain less
-    return f"{times} times or more faster with --set network.fidelity=message (doc/fidelity.rst)" if times > 1 else ""
+    return f"about {expected_gain(scenario):.0f} times faster with --set network.fidelity=message (doc/fidelity.rst)"
 
 
 def _load(options: argparse.Namespace) -> Any:

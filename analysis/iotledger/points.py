@@ -59,6 +59,12 @@ def expected_seconds(scenario: Any) -> float:
     return START_SECONDS + scenario.messages * of_message + scenario.transactions * of_transaction
 
 
+def expected_gain(scenario: Any) -> float:
+    """About how many times faster a long run of a scenario is by whole messages than by packets."""
+    kind = 1 if scenario.has("fabric") else 0  # transactions cost most where there are any
+    return SECONDS["packet"][kind] / SECONDS["message"][kind]
+
+
 def parse_quantity(text: str) -> tuple[float, str] | None:
     """Reads `5ms` as (0.005, "s"), `10` as (10.0, ""). None if it is no quantity."""
     match = QUANTITY.fullmatch(str(text).strip().strip("'\""))

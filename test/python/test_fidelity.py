@@ -58,4 +58,4 @@ def test_before_a_long_run_by_packets_stands_the_faster_way(arguments, is_told, 
                      *arguments]) == 0
     first = capsys.readouterr().err.splitlines()[1]
     assert first.startswith("this takes about ")
-    assert ("times or more faster with --set network.fidelity=message" in first) == is_told
+    assert ("times faster with --set network.fidelity=message" in first) == is_told

@@ -11,7 +11,6 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from pathlib import Path
-from statistics import median
 from typing import IO, Any, Callable, Iterable, NamedTuple, Sequence
 
 import pandas as pd
@@ -26,7 +25,6 @@ from ..progress import for_stream
 from ..quantities import half_width, mean_of
 from ..scenario import Scenario
 
-RECORDED = Path(__file__).with_name("fidelity.csv")  # what `run` found, for the documentation, too
 FIDELITIES = ("packet", "message")
 LATENCY_PERCENT = 5.0  # limit of the mean and of the 95th percentile, beyond chance
 BYTES_PERCENT = 2.0    # limit of what all links carry
@@ -186,14 +184,6 @@ def differ_in_outcome(exact: pd.DataFrame, found: pd.DataFrame) -> float:
     """The share of operations that end in another way, or are not there [%]."""
     counts = (rows.groupby(["kind", "outcome"]).size() for rows in (exact, found))
     return 100 * next(counts).sub(next(counts), fill_value=0).abs().max() / len(exact)
-
-
-def expected_gain(scenario: Any) -> float:
-    """How many times faster messages make a run: the median of the project's scenarios that have a
-    ledger, or have none, as this one."""
-    found = pd.read_csv(RECORDED).groupby("scenario")["times_faster"].first()
-    return median(times for name, times in found.items()
-                  if Scenario.load(SCENARIOS / f"{name}.yaml").has("fabric") == scenario.has("fabric"))
 
 
 def read_latencies(folder: Path) -> pd.DataFrame:
