@@ -87,7 +87,7 @@ def _print(head: Sequence[str], cells: Sequence[Sequence[str]], goals: Sequence[
     console = Console(highlight=False)
     if not console.is_terminal:
         console.width = 200
-    table = Table(*head, header_style="bold")
+    table = Table(*map(escape, head), header_style="bold")
     for column in table.columns:
         column.justify = "right"
     for row in cells:
