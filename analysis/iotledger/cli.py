@@ -42,7 +42,7 @@ class Parser(argparse.ArgumentParser):
 
 def main(arguments: Sequence[str] | None = None, run_point: str = RUN_POINT) -> int:
     """Runs a command. @param run_point `module:function` that makes one run in a worker process"""
-    gc.set_threshold(10_000)  # at Python's 700, a tenth of a small run goes into searching what libraries load
+    gc.set_threshold(10_000)  # at Python's 700, it searches what libraries load for garbage again and again
     _prepare_streams()
     arguments = sys.argv[1:] if arguments is None else arguments
     options = make_parser().parse_args([_utf8(text) for text in arguments])
