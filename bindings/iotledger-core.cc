@@ -163,6 +163,7 @@ BindRun(py::module_& module)
     BindFuture(module);
     BindOwnParts(module, run);
     BindTraces(module, run);
+    BindServe(module, run);
 }
 
 void
@@ -268,6 +269,11 @@ PYBIND11_MODULE(_core, m)
 
     py::class_<Scenario>(m, "Scenario", "A checked scenario; iotledger.Scenario wraps it.")
         .def_static("load", &Scenario::Load, py::arg("path"))
+        .def_static("load_with",
+                    &Scenario::LoadWith,
+                    py::arg("path"),
+                    py::arg("yaml"),
+                    py::arg("source"))
         .def_static("parse", &Scenario::Parse, py::arg("yaml"), py::arg("source") = "text")
         .def("set", &Scenario::Set, py::arg("key"), py::arg("yaml"), py::arg("source") = "--set")
         .def("get", &Scenario::GetText, py::arg("key"))

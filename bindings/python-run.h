@@ -167,6 +167,7 @@ py::object MakePublish(DeviceNode& node,
 void BindFuture(py::module_& module); //!< see python-future.cc, also for the two above
 void BindOwnParts(py::module_& module, py::class_<PythonRun>& run); //!< see python-parts.cc
 void BindTraces(py::module_& module, py::class_<PythonRun>& run);   //!< see python-traces.cc
+void BindServe(py::module_& module, py::class_<PythonRun>& run);    //!< see python-serve.cc
 
 } // namespace iotledger
 } // namespace ns3

@@ -19,7 +19,7 @@ PICTURE = ROOT / "doc" / "architecture.svg"
 LAYERS = [
     {"helper": "Scenario, the list of sections"},
     {"compatibility": "names of earlier releases"},
-    {"helper/storage": "stores, queue, streams"},
+    {"helper/storage": "stores, queue, streams", "helper/serve": "real programs"},
     {"helper/platform": "services, gateways"},
     {"helper/devices": "programs of the user's"},
     {"helper/keys": "key verification", "helper/traffic": "telemetry", "helper/fabric": "the ledger"},

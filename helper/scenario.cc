@@ -84,6 +84,14 @@ Scenario::Load(const std::string& path)
 }
 
 Scenario
+Scenario::LoadWith(const std::string& path, const std::string& yaml, const std::string& source)
+{
+    ScenarioValue written = ReadScenarioFile(path);
+    written.Inherit(ReadYaml(yaml, {source, 0}));
+    return Scenario(std::move(written));
+}
+
+Scenario
 Scenario::Parse(const std::string& yaml, const std::string& source)
 {
     return Scenario(ReadScenarioText(yaml, source));

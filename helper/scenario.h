@@ -46,6 +46,12 @@ class Scenario
     /// Reads a file and what it includes. @throws ScenarioError
     static Scenario Load(const std::string& path);
 
+    /// Does the same, with the keys of the text @p yaml where the file does not set them.
+    /// @param source name of that text in errors @throws ScenarioError
+    static Scenario LoadWith(const std::string& path,
+                             const std::string& yaml,
+                             const std::string& source);
+
     /// Reads a text, and what it includes. @param source name of the text in errors @throws
     /// ScenarioError
     static Scenario Parse(const std::string& yaml, const std::string& source = "text");

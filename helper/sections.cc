@@ -31,6 +31,9 @@ SectionDescription DescribeGateways();
 SectionDescription DescribePlatform();
 SectionDescription DescribeDevices();
 SectionDescription DescribeDeviceLedger();
+SectionDescription DescribeServe();
+SectionDescription DescribeGuestMqtt();
+SectionDescription DescribeGuestLedger();
 SectionDescription DescribeFaultSchedule();
 
 namespace
@@ -133,6 +136,9 @@ GetSections()
             WithStreams(DescribePlatform(), 4),
             WithStreams(DescribeDevices(), 8),
             WithStreams(DescribeDeviceLedger(), 9),
+            WithStreams(DescribeServe(), 10),
+            WithStreams(DescribeGuestMqtt(), 11),
+            WithStreams(DescribeGuestLedger(), 12),
             DescribeFaultSchedule(),
         };
         all.insert(all.begin(), DescribeScenario(all));

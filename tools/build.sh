@@ -54,6 +54,29 @@ set_up() { # set_up PACKAGE...
         die 1 "could not install: ${missing[*]}"
 }
 
+# Fetches a source package of Debian into FOLDER/source, leaving the system's apt configuration and lists alone.
+fetch_source() { # fetch_source PACKAGE FOLDER
+    [[ ! -d $2/source ]] || return 0
+    set_up dpkg-dev python3
+    echo "iot-ledger: fetching the source of $1" >&2
+    local work=$2/fetch list
+    rm -rf -- "$work"
+    mkdir -p "$work/lists/partial" "$work/cache/archives/partial" "$work/source"
+    "$python" "$root/tools/deb_src.py" "$work/mirrors" || return 1
+    for list in "$work"/mirrors/*.sources; do
+        local apt=(apt-get -qq -o "Dir::Etc::SourceList=$list" -o Dir::Etc::SourceParts=/dev/null
+            -o "Dir::State::Lists=$work/lists" -o "Dir::Cache=$work/cache"
+            -o APT::Sandbox::User=)
+        if (cd "$work/source" && "${apt[@]}" update && "${apt[@]}" source "$1") >"$work/log" 2>&1; then
+            mv -- "$work/source" "$2/source" # only a whole tree gets this name
+            rm -rf -- "$work"
+            return
+        fi
+    done
+    cat "$work/log" >&2
+    return 1
+}
+
 configure() { # configure [--fresh]
     cmake "$@" "${cmake_options[@]}" -G Ninja -S "$root" -B "$build" >"$build/configure.log" 2>&1 ||
         { cat "$build/configure.log" >&2 && die 1 "CMake could not configure the build"; }

@@ -8,27 +8,8 @@
 
 contrib=$root/build-contrib
 
-# Fetches Debian's ns-3 source package, leaving the system's apt configuration and lists alone.
 fetch_ns3() {
-    [[ ! -d $contrib/source ]] || return 0
-    set_up dpkg-dev python3
-    echo "iot-ledger: fetching the ns-3 source" >&2
-    local work=$contrib/fetch list
-    rm -rf -- "$work"
-    mkdir -p "$work/lists/partial" "$work/cache/archives/partial" "$work/source"
-    "$python" "$root/tools/deb_src.py" "$work/mirrors" || return 1
-    for list in "$work"/mirrors/*.sources; do
-        local apt=(apt-get -qq -o "Dir::Etc::SourceList=$list" -o Dir::Etc::SourceParts=/dev/null
-            -o "Dir::State::Lists=$work/lists" -o "Dir::Cache=$work/cache"
-            -o APT::Sandbox::User=)
-        if (cd "$work/source" && "${apt[@]}" update && "${apt[@]}" source ns3) >"$work/log" 2>&1; then
-            mv -- "$work/source" "$contrib/source" # only a whole tree gets this name
-            rm -rf -- "$work"
-            return
-        fi
-    done
-    cat "$work/log" >&2
-    return 1
+    fetch_source ns3 "$contrib"
 }
 
 # Builds in a tree of links: that of the user stays as it is, and the module's folders are linked one by

@@ -19,7 +19,8 @@ HEAD = """# The types of the compiled part. tools/stubs.py writes this file.
 from typing import Any, Callable, Dict, List, Optional, Set, Tuple
 """
 # What stubgen takes from pybind11's signatures, and a type checker cannot use.
-VAGUE = {"-> dict": "-> Dict[str, Any]", "-> list": "-> List[Dict[str, Any]]", ": function": ": Callable[..., Any]",
+VAGUE = {"def take(self) -> list": "def take(self) -> List[Tuple[int, int, bytes]]",
+         "-> dict": "-> Dict[str, Any]", "-> list": "-> List[Dict[str, Any]]", ": function": ": Callable[..., Any]",
          "*args, **kwargs": "*args: Any, **kwargs: Any", "Scenario = ...": "Optional[Scenario] = ...",
          ": tuple)": ": Tuple[Any, ...])"}
 

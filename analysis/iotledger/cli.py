@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Command line: run, find, report, compare, calibrate, bench, reproduce.
+"""Command line: run, serve, find, report, compare, calibrate, bench, reproduce.
 
 Exit codes: 0 done; 2 bad usage or bad input, with one line on standard error; 1 failure.
 """
@@ -9,6 +9,7 @@ Exit codes: 0 done; 2 bad usage or bad input, with one line on standard error; 1
 from __future__ import annotations
 
 import argparse
+import contextlib
 import fnmatch
 import errno
 import gc
@@ -16,6 +17,7 @@ import io
 import itertools
 import os
 import platform
+import shlex
 import sys
 import time
 import warnings
@@ -125,11 +127,7 @@ def make_parser() -> argparse.ArgumentParser:
     run.add_argument("--keep", action="store_true",
                      help="keep finished runs that another build of the program made; without it they are named "
                      "and made anew")
-    run.add_argument("--pcap", action="store_const", const=["*"], default=[],
-                     help="record every node's link for Wireshark, as pcap/NODE.pcap of each run")
-    run.add_argument("--pcap-nodes", metavar="NODES", dest="pcap",
-                     type=lambda text: text.split(","),
-                     help="record only these: names or globs, as broker,device1*")
+    _add_pcap(run)
     run.add_argument("--netanim", action="store_true",
                      help="write the packets as netanim.xml of each run, for the program NetAnim")
     run.add_argument("--messages", action="store_true",
@@ -139,6 +137,28 @@ def make_parser() -> argparse.ArgumentParser:
                      help="write a ledger's blocks, of the first run of each point, as block_N.pb "
                      "into DIR, for Fabric's own tools")
     run.set_defaults(command=run_command)
+
+    serve = commands.add_parser(
+        "serve", help="run a scenario in real time, with ports for real MQTT clients and Fabric SDKs",
+        epilog="Without ports, it opens the usual ones for what the scenario has. Ctrl-C ends the run and writes its "
+        "results. Exit code: 0 done; 1 the run failed; 2 bad usage or bad input.")
+    _add_scenario(serve, has_jobs=False)
+    for protocol, server in (("mqtt", "broker"), ("fabric", "peers")):
+        serve.add_argument(f"--{protocol}", metavar="PORT", action="extend", default=[],
+                           type=lambda text: [_address(one) for one in text.split(",")],
+                           help=f"port or HOST:PORT that leads to the {server}; 0: any that is free; several, with "
+                           f"commas, for the entries of serve.{protocol}")
+    serve.add_argument("--broker", metavar="HOST:PORT", type=_address,
+                       help="have the simulated clients use this real broker")
+    serve.add_argument("--speed", metavar="FACTOR", type=_speed, default=1.0,
+                       help="simulated seconds in a real one (default: 1)")
+    serve.add_argument("--duration", metavar="TIME", help="end after this simulated time, as 60s: sets serve.duration")
+    serve.add_argument("--allow-remote", action="store_true", help="take addresses that are not on loopback")
+    serve.add_argument("--out", metavar="DIR", type=_path,
+                       help="where results go (default: results/<name of the scenario>-served, or -served-2 …)")
+    serve.add_argument("--replace", action="store_true", help="let results go that are there, and their recording")
+    _add_pcap(serve)
+    serve.set_defaults(command=serve_command)
 
     find = commands.add_parser(
         "find", help="search the greatest value of a key with which a condition holds, and what limits it",
@@ -215,15 +235,24 @@ def make_parser() -> argparse.ArgumentParser:
     return parser
 
 
-def _add_scenario(command: argparse.ArgumentParser) -> None:
+def _add_scenario(command: argparse.ArgumentParser, has_jobs: bool = True) -> None:
     """The arguments of commands that run a scenario."""
     command.add_argument("scenario", metavar="SCENARIO.yaml", type=lambda text: places.find_scenario(_path(text)),
                          help="a file, or the name of one that comes with the program, as quickstart")
     command.add_argument("--set", metavar="KEY=VALUE", action="append", default=[], dest="settings",
                          help="set a key of the scenario, as keyVerification.devices=50")
     command.add_argument("--seed", metavar="N", help="set the scenario's seed")
-    command.add_argument("--jobs", metavar="N", type=_count,
-                         help="runs at a time (default: one for each core)")
+    if has_jobs:
+        command.add_argument("--jobs", metavar="N", type=_count,
+                             help="runs at a time (default: one for each core)")
+
+
+def _add_pcap(command: argparse.ArgumentParser) -> None:
+    command.add_argument("--pcap", action="store_const", const=["*"], default=[],
+                         help="record every node's link for Wireshark, as pcap/NODE.pcap of each run")
+    command.add_argument("--pcap-nodes", metavar="NODES", dest="pcap",
+                         type=lambda text: text.split(","),
+                         help="record only these: names or globs, as broker,device1*")
 
 
 def run_command(options: argparse.Namespace) -> int:
@@ -278,6 +307,40 @@ def run_command(options: argparse.Namespace) -> int:
         print(f"blocks:  {options.export_blocks}/")
     print(f"took:    {progress.human_time(time.monotonic() - began)}")
     return _tell_broken(tables)
+
+
+def serve_command(options: argparse.Namespace) -> int:
+    """Runs a scenario in real time for real programs, and shows its summary."""
+    core = _core()
+    from . import folders, serve
+    from .traces import Traces
+
+    wishes = serve.Wishes(options.mqtt, options.fabric, options.broker, options.speed, options.allow_remote)
+    out = options.out
+    try:
+        wishes.check()
+        scenario = _load(options, wishes.section())
+        if options.duration:
+            scenario.set("serve.duration", options.duration, "--duration")
+        point = serve.choose_point(scenario, wishes)
+        out = out or serve.choose_folder(point.name)
+        if (out / "scenario.yaml").exists() and (out / "scenario.yaml").samefile(options.scenario):
+            raise BadInput(f"{out}: expected an output folder without the scenario itself; choose another with --out")
+        _warn(point.warnings)
+        facts = serve.serve(point, wishes, out, options.replace, Traces(tuple(options.pcap)), _answer)
+    except folders.OtherResults as error:
+        raise BadInput(f"{_one_line(error)}; choose another folder with --out, or add --replace") from None
+    except core.RunError as error:
+        print(f"failed: {_one_line(error)}", file=sys.stderr)
+        return FAILED
+    except (Exception, SystemExit) as error:
+        if isinstance(error, OSError) and not is_blamed(error):
+            raise _unwritable(error, out) from None
+        return _refuse(error)
+    _warn(line for line in facts["warnings"] if line not in point.warnings)
+    print(f"results: {out}/\nreport:  {out / 'report.html'}")
+    print(f"replay:  iot-ledger run {shlex.quote(str(out / 'scenario.yaml'))} --out {shlex.quote(f'{out}-replayed')}")
+    return DONE
 
 
 def find_command(options: argparse.Namespace) -> int:
@@ -350,11 +413,12 @@ def _faster_way(scenario: Any, needs_packets: bool) -> str:
     return f"about {expected_gain(scenario):.0f} times faster with --set network.fidelity=message (doc/fidelity.rst)"
 
 
-def _load(options: argparse.Namespace) -> Any:
-    """The scenario with the settings of the command line."""
+def _load(options: argparse.Namespace, defaults: str = "") -> Any:
+    """The scenario with the settings of the command line. @param defaults YAML that holds where the file is silent"""
     core = _core()
     try:
-        scenario = core.Scenario.load(str(options.scenario))
+        path = str(options.scenario)
+        scenario = core.Scenario.load_with(path, defaults, "serve") if defaults else core.Scenario.load(path)
         for setting in options.settings:
             key, equals, value = setting.partition("=")
             if not equals or not key:
@@ -597,6 +661,22 @@ def _executor(text: str) -> str:
     if text != executors.MPI and not executors.DASK.fullmatch(text):
         raise argparse.ArgumentTypeError(f"{executors.EXPECTED}, got '{text}'")
     return text
+
+
+def _address(text: str) -> Any:
+    from .serve_address import Address
+
+    try:
+        return Address.parse(text)
+    except ValueError as error:
+        raise argparse.ArgumentTypeError(str(error)) from None
+
+
+def _speed(text: str) -> float:
+    with contextlib.suppress(ValueError):
+        if 0.001 <= float(text) <= 1000:
+            return float(text)
+    raise argparse.ArgumentTypeError(f"expected a number from 0.001 to 1000, got '{text}'")
 
 
 def _count(text: str) -> int:

@@ -14,7 +14,7 @@ ATTACKS = (  # those that are attacks
 )
 
 TEXTS = (  # columns with what people name or say
-    "Name", "application", "channel", "client", "detail", "event", "exchange", "from", "group", "host", "key", "kind",
-    "message", "node", "operation", "outcome", "protocol", "provider", "publisher", "queue", "range_end", "reason",
-    "receiver", "role", "round", "service", "source", "stream", "target", "to", "topic", "viewer",
+    "Name", "application", "channel", "client", "detail", "end", "event", "exchange", "from", "group", "host", "key",
+    "kind", "message", "node", "operation", "outcome", "protocol", "provider", "publisher", "queue", "range_end",
+    "reason", "receiver", "role", "round", "server", "service", "source", "stream", "target", "to", "topic", "viewer",
 )

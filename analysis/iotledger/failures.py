@@ -54,10 +54,11 @@ def find(tables: Tables) -> dict[int, str]:
     """What went wrong at the points of a sweep at which nothing worked: a line for each."""
     ends = {name: tables.whole(name).ends for name in WORDS if name in tables}
     events = dict(iter(tables.events.groupby("point")))
+    may_be_idle = tables.has_devices or "guests" in tables  # the ledger
     found = {}
     for point in tables.points:
         own = {name: rows[rows["point"] == point.number] for name, rows in ends.items()}
-        if "transactions" in own and own["transactions"].empty and tables.has_devices and tables.caliper.empty:
+        if "transactions" in own and own["transactions"].empty and may_be_idle and tables.caliper.empty:
             del own["transactions"]
         lines = [line for line in _judge(point, own, events.get(point.number, tables.events[:0])) if line is not None]
         if lines and all(lines):

@@ -134,6 +134,7 @@ def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: t
     @param written keys of the scenario that somebody wrote: others have their values by default
     """
     scenario = yaml_value(scenario_yaml) or {}
+    recording = (scenario.get("serve") or {}).get("recording")
     wall_seconds, cpu_seconds = (now - then for now, then in zip(clocks(), began))
     return {
         "digest": digest,
@@ -141,7 +142,8 @@ def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: t
         "seed": scenario.get("seed", 1),
         "scenario": scenario,
         "versions": versions(scenario_yaml),
-        "profileDigests": dict(statistics.get("profile_digests", {})),
+        "profileDigests": {**statistics.get("profile_digests", {}),
+                           **({recording: file_digest(recording)} if recording else {})},
         **({"codeDigests": statistics["code_digests"], "objectsDigest": statistics.get("objects_digest", "")}
            if "code_digests" in statistics else {}),
         "wallSeconds": wall_seconds,

@@ -10,9 +10,9 @@ from typing import Any, Callable, Collection, Iterator, Sequence
 
 import pandas as pd
 
-from . import (attacks, blocks, conflicts, course, devices, energy, events, failover, failures, handshakes, load,
-               operations, outages, publishes, reconnects, report_page, requests, resources, rounds, sequence, slowest,
-               streams, summary, telemetry, transactions)
+from . import (attacks, blocks, conflicts, course, devices, energy, events, failover, failures, guests, handshakes,
+               load, operations, outages, publishes, reconnects, report_page, requests, resources, rounds, sequence,
+               slowest, streams, summary, telemetry, transactions)
 from .figures import spoken
 from .points import Point, yaml_value
 from .report_page import Card, Section
@@ -64,6 +64,7 @@ SECTIONS = (
         ("blocks", blocks.show),
     )),
     ("The whole run", (
+        ("guests", guests.show),
         ("events", reconnects.show),
         ("summary", failures.show),
         ("handshakes", handshakes.show),
@@ -96,6 +97,7 @@ PRINTED = (  # in the terminal
     ("transactions", attacks.print_attacks),
     ("conflicts", conflicts.print_keys),
     ("handshakes", handshakes.print_summary),
+    ("guests", guests.print_summary),
     ("resources", energy.print_summary),
     ("load", load.print_full),
 )

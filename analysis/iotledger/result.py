@@ -115,6 +115,15 @@ class Result:
         return self._table("handshakes")
 
     @cached_property
+    def guests(self) -> pandas.DataFrame:
+        """One row for each connection of a real program, in a run that was served or replayed.
+
+        It went from `node` to `server`, from `opened_s` to `ended_s` [s]; `end` says how it ended.
+        `from_program_bytes` and `to_program_bytes` are what it carried.
+        """
+        return self._table("guests")
+
+    @cached_property
     def transactions(self) -> pandas.DataFrame:
         """One row for each transaction or query of a ledger's workload.
 

@@ -77,6 +77,11 @@ class Session:
         with self._working():
             return self.run.advance(until)
 
+    def drive(self, steps: Callable[[], None]) -> None:
+        """Calls what advances `run` itself, in many small steps."""
+        with self._working():
+            steps()
+
     def finish(self) -> dict[str, Any]:
         """Writes the tables and the user's code, and closes the session. @return the run's statistics"""
         with self._working():

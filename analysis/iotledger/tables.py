@@ -166,6 +166,11 @@ class Tables:
         return self._read("handshakes", ["kind", "client"], ["latency_s", "rx_bytes", "tx_bytes"])
 
     @cached_property
+    def guests(self) -> pd.DataFrame:
+        """Connections of real programs."""
+        return self._read("guests", ["protocol", "node", "server", "end"], ["from_program_bytes", "to_program_bytes"])
+
+    @cached_property
     def blocks(self) -> pd.DataFrame:
         """Blocks of a ledger's channels."""
         return self._read("blocks", ["channel", "reason"],
@@ -202,8 +207,8 @@ class Tables:
 
     @property
     def has_workload(self) -> bool:
-        """Whether there is a ledger with a workload. Devices that never call it are none."""
-        return "transactions" in self and not (self.has_devices and self.transactions.empty)
+        """Whether there is a ledger with a workload. Devices that never call it are none, nor are real programs."""
+        return "transactions" in self and not ((self.has_devices or "guests" in self) and self.transactions.empty)
 
     @cached_property
     def events(self) -> pd.DataFrame:

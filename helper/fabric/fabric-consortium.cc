@@ -123,9 +123,10 @@ FabricConsortium::GetOrganization(const std::string& organization) const
 TlsCredentials
 FabricConsortium::IssueTls(const std::string& organization,
                            const std::string& name,
-                           FabricRole role)
+                           FabricRole role,
+                           const std::vector<std::string>& moreHosts)
 {
-    const auto key = m_organizations.at(organization)->IssueTls(name, role);
+    const auto key = m_organizations.at(organization)->IssueTls(name, role, moreHosts);
     return {key.chain, key.privateKey, m_tlsTrust};
 }
 

@@ -71,9 +71,11 @@ class FabricConsortium
     std::shared_ptr<FabricOrganization> GetOrganization(const std::string& organization) const;
 
     /// @return TLS credentials of a node or user, who trusts the authorities of all organisations.
+    /// @param moreHosts further DNS names and addresses of a node
     TlsCredentials IssueTls(const std::string& organization,
                             const std::string& name,
-                            FabricRole role);
+                            FabricRole role,
+                            const std::vector<std::string>& moreHosts = {});
 
     /**
      * @param base settings that do not follow from the organisations: policies, sizes, times

@@ -178,7 +178,8 @@ DescribeFabric()
         {"conflicts", {"round", "client", "operation", "channel", "key", "range_end"}}};
     section.brings = {"workload"};
     section.checkParts = [](const ScenarioValue& scenario, const ScenarioParts& parts) {
-        if (!NeedsPlatformChaincode(parts) && !scenario.Find("workload") && !parts.Has("devices"))
+        if (!NeedsPlatformChaincode(parts) && !scenario.Find("workload") && !parts.Has("devices") &&
+            !parts.Has("serve"))
         {
             throw ScenarioError(FindLocation(scenario, "fabric"),
                                 "workload",

@@ -299,6 +299,12 @@ FabricNetwork::GetOrganization(const std::string& name) const
     return m_consortium->GetOrganization(name);
 }
 
+FabricConsortium&
+FabricNetwork::GetConsortium()
+{
+    return *m_consortium;
+}
+
 std::unique_ptr<ChannelAdministrator>
 FabricNetwork::MakeAdministrator(const FabricIdentity& identity, int64_t stream) const
 {

@@ -157,6 +157,8 @@ class FabricNetwork
     /// @return the organisation that is named so in the settings, as a FabricCaServer needs it.
     std::shared_ptr<FabricOrganization> GetOrganization(const std::string& name) const;
 
+    FabricConsortium& GetConsortium(); //!< once the programs are installed
+
     /// Has its organisation revoke the certificate of @p identity. A channel accepts it until its
     /// configuration gets the organisation's new MSP.
     void Revoke(const FabricIdentity& identity);

@@ -151,7 +151,8 @@ class FabricSection : public Section
         point.Edit("fabric.acls") = WritePolicies(ledger.acls);
         if (ReadWorkload(point,
                          point.GetText("fabric.chaincode"),
-                         point.MayBeIncomplete() || hasPlatform || point.Has("devices"),
+                         point.MayBeIncomplete() || hasPlatform || point.Has("devices") ||
+                             point.Has("serve"),
                          ledger))
         {
             ConnectAsCaliper(point, ledger);

@@ -11,7 +11,6 @@
 #include "ns3/global-value.h"
 #include "ns3/map-scheduler.h"
 #include "ns3/names.h"
-#include "ns3/object-factory.h"
 #include "ns3/priority-queue-scheduler.h"
 #include "ns3/scenario-point.h"
 #include "ns3/simulated-clock.h"
@@ -54,9 +53,7 @@ Simulation::World::World()
     if (chosen.Get() == MapScheduler::GetTypeId() ||
         chosen.Get() == PriorityQueueScheduler::GetTypeId())
     {
-        ObjectFactory clock;
-        clock.SetTypeId(SimulatedClock::GetTypeId());
-        Simulator::SetScheduler(clock);
+        SimulatedClock::Use();
     }
 }
 

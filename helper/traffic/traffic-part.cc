@@ -175,8 +175,11 @@ TrafficPart::InstallSubscriber(const Environment& environment, const SubscriberG
         [this, filters, name = environment.name, client = PeekPointer(client)] {
             client->Subscribe(filters, [this, name] { HandleReady(name); });
         },
-        [this, number, mayBeOthers = m_network.scenario.Has("devices")](const MqttPublish& publish,
-                                                                        Time /* arrived */) {
+        [this,
+         number,
+         mayBeOthers = m_network.scenario.Has("devices") ||
+                       m_network.scenario.Has("serve")](const MqttPublish& publish,
+                                                        Time /* arrived */) {
             if ((!mayBeOthers || IsTelemetry(publish)) &&
                 m_recorder.HandleReceived(number, publish.payload))
             {

@@ -141,7 +141,8 @@ class TrafficSection : public Section
         point.AddWork({messages + deliveries, 0});
         WarnOfLateMessages(point);
         // Otherwise others publish, too.
-        if (!point.Has("keyVerification") && !point.Has("platform") && !point.Has("devices"))
+        if (!point.Has("keyVerification") && !point.Has("platform") && !point.Has("devices") &&
+            !point.Has("serve"))
         {
             WarnOfSilence(point, reach);
         }

@@ -46,6 +46,28 @@ class MessageFraming
     virtual std::size_t GetHeaderLimit() const = 0;
 };
 
+/**
+ * @ingroup iot-ledger
+ * @brief Has a channel hand over bytes as they come, for an owner who finds the messages itself.
+ *
+ * So libnghttp2 finds the frames of HTTP/2, and a relay does not look for any.
+ */
+class StreamFraming : public MessageFraming
+{
+  public:
+    static constexpr std::size_t MAX_PIECE = 65536; //!< [B]
+
+    Extent Measure(const uint8_t* /* data */, std::size_t size) const override
+    {
+        return {size > 0 ? Verdict::KNOWN : Verdict::INCOMPLETE, size};
+    }
+
+    std::size_t GetHeaderLimit() const override
+    {
+        return MAX_PIECE;
+    }
+};
+
 } // namespace iotledger
 } // namespace ns3
 

@@ -6,6 +6,9 @@
 
 #include "simulated-clock.h"
 
+#include "ns3/object-factory.h"
+#include "ns3/simulator.h"
+
 #include <atomic>
 
 namespace ns3
@@ -22,6 +25,7 @@ std::atomic<uint64_t> g_latest{0}; //!< [ns], ns-3's resolution unless a program
 bool g_isRunning{false};           //!< known to the thread that simulates
 
 void (*g_watcher)(){nullptr};
+const SimulatedClock* g_clock{nullptr}; //!< the latest that was made, while it is there
 
 } // namespace
 
@@ -53,10 +57,31 @@ SimulatedClock::SetWatcher(void (*watcher)())
     g_watcher = watcher;
 }
 
+void
+SimulatedClock::Use()
+{
+    if (!g_clock)
+    {
+        Simulator::SetScheduler(ObjectFactory(GetTypeId().GetName()));
+    }
+}
+
+Time
+SimulatedClock::GetNextTime()
+{
+    return g_clock->IsEmpty() ? Time::Max() : TimeStep(g_clock->PeekNext().key.m_ts);
+}
+
 SimulatedClock::SimulatedClock()
 {
+    g_clock = this;
     g_isRunning = true;
     g_latest.store(0, std::memory_order_relaxed);
+}
+
+SimulatedClock::~SimulatedClock()
+{
+    g_clock = g_clock == this ? nullptr : g_clock;
 }
 
 Scheduler::Event

@@ -7,6 +7,7 @@
 #ifndef SIMULATED_CLOCK_H
 #define SIMULATED_CLOCK_H
 
+#include "ns3/nstime.h"
 #include "ns3/priority-queue-scheduler.h"
 
 namespace ns3
@@ -39,8 +40,15 @@ class SimulatedClock : public PriorityQueueScheduler
     /// schedules nothing. @param watcher null: none
     static void SetWatcher(void (*watcher)());
 
-    SimulatedClock();
+    /// Makes a SimulatedClock the simulator's scheduler, unless one is.
+    static void Use();
 
+    /// @return when the next event is due, even a cancelled one; Time::Max(): there is none. Use
+    /// was called.
+    static Time GetNextTime();
+
+    SimulatedClock();
+    ~SimulatedClock() override;
     Event RemoveNext() override;
 
   private:

@@ -36,12 +36,12 @@ GetAuthorityExtensions()
 }
 
 Extensions
-GetLeafExtensions(const std::string& name)
+GetLeafExtensions(const std::vector<std::string>& hosts)
 {
     return {{"basicConstraints", "critical,CA:FALSE"},
             {"keyUsage", "critical,digitalSignature"},
             {"extendedKeyUsage", "serverAuth,clientAuth"},
-            {"subjectAltName", "DNS:" + name},
+            {"subjectAltName", ListAlternativeNames(hosts)},
             {"subjectKeyIdentifier", "hash"},
             {"authorityKeyIdentifier", "keyid:always"}};
 }
@@ -83,10 +83,10 @@ class CertificateAuthority::Impl
         return EncodeCertificate(m_authorities.front().certificate.get());
     }
 
-    CertifiedKey Issue(const std::string& name, Validity validity)
+    CertifiedKey Issue(const std::vector<std::string>& hosts, Validity validity)
     {
         const auto key = MakeKey();
-        return {MakeChain(key.get(), name, validity), EncodeKeyPair(key.get()).privateKey};
+        return {MakeChain(key.get(), hosts, validity), EncodeKeyPair(key.get()).privateKey};
     }
 
     CertifiedKey IssueModelled(const std::string& name)
@@ -97,9 +97,9 @@ class CertificateAuthority::Impl
             const auto placeholder = MakeRsaPlaceholder(2048, m_maker.GetRandom()).publicKey;
             const auto key = DecodePublicKey(placeholder, RSA_KEY);
             NS_ABORT_MSG_IF(!key, "OpenSSL cannot make a placeholder key");
-            return {MakeChain(key.get(), name, validity), SharedBytes()};
+            return {MakeChain(key.get(), {name}, validity), SharedBytes()};
         }
-        return {MakeChain(MakeKey().get(), name, validity), SharedBytes()};
+        return {MakeChain(MakeKey().get(), {name}, validity), SharedBytes()};
     }
 
     SharedBytes Revoke(const std::vector<SharedBytes>& revoked, int64_t time)
@@ -128,9 +128,11 @@ class CertificateAuthority::Impl
     }
 
     /// @return the leaf for @p key and the intermediates above it.
-    std::vector<SharedBytes> MakeChain(EVP_PKEY* key, const std::string& name, Validity validity)
+    std::vector<SharedBytes> MakeChain(EVP_PKEY* key,
+                                       const std::vector<std::string>& hosts,
+                                       Validity validity)
     {
-        const auto leaf = Make(key, name, validity, GetLeafExtensions(name));
+        const auto leaf = Make(key, hosts.front(), validity, GetLeafExtensions(hosts));
         std::vector<SharedBytes> chain{EncodeCertificate(leaf.get())};
         for (auto level = m_authorities.size() - 1; level > 0; level--)
         {
@@ -176,13 +178,19 @@ CertificateAuthority::GetRoot() const
 CertifiedKey
 CertificateAuthority::Issue(const std::string& name)
 {
-    return m_impl->Issue(name, m_impl->GetValidity());
+    return IssueForHosts({name});
+}
+
+CertifiedKey
+CertificateAuthority::IssueForHosts(const std::vector<std::string>& hosts)
+{
+    return m_impl->Issue(hosts, m_impl->GetValidity());
 }
 
 CertifiedKey
 CertificateAuthority::Issue(const std::string& name, Validity validity)
 {
-    return m_impl->Issue(name, validity);
+    return m_impl->Issue({name}, validity);
 }
 
 CertifiedKey

@@ -78,6 +78,10 @@ class CertificateAuthority
     CertifiedKey Issue(const std::string& name);
     CertifiedKey Issue(const std::string& name, Validity validity);
 
+    /// @return the same for a server that has several @p hosts: DNS names and addresses, its own
+    /// name first.
+    CertifiedKey IssueForHosts(const std::vector<std::string>& hosts);
+
     /**
      * @return certificates for @p name as Issue makes them, but without a private key. The public
      * key of an RSA certificate is a placeholder, because a real one takes long to generate.

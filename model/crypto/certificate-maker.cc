@@ -63,6 +63,19 @@ PadCertificate(X509* certificate, const MlDsa& dsa)
 
 } // namespace
 
+std::string
+ListAlternativeNames(const std::vector<std::string>& hosts)
+{
+    std::string names;
+    for (const auto& host : hosts)
+    {
+        const bool isAddress = host.find(':') != std::string::npos ||
+                               host.find_first_not_of("0123456789.") == std::string::npos;
+        names.append(names.empty() ? "" : ",").append(isAddress ? "IP:" : "DNS:").append(host);
+    }
+    return names;
+}
+
 SharedBytes
 EncodeCertificate(const X509* certificate)
 {

@@ -92,6 +92,10 @@ class CertificateMaker
     SerialSize m_serialSize;
 };
 
+/// Internal. @param hosts DNS names, and addresses of IPv4 or IPv6 @return the value of the
+/// extension subjectAltName
+std::string ListAlternativeNames(const std::vector<std::string>& hosts);
+
 /// Internal. @return DER (RFC 5280, section 4)
 SharedBytes EncodeCertificate(const X509* certificate);
 

@@ -59,12 +59,10 @@ MqttBodyReader::Binary()
 }
 
 uint16_t
-MqttBodyReader::PacketId()
+MqttBodyReader::PacketId(MqttReasonCode ifZero)
 {
     const uint16_t id = m_reader.U16();
-    RequireIfRead(id != 0,
-                  "packet identifier 0 [MQTT-2.2.1-3, -4]",
-                  MqttReasonCode::PROTOCOL_ERROR);
+    RequireIfRead(id != 0, "packet identifier 0 [MQTT-2.2.1-3, -4]", ifZero);
     return id;
 }
 

@@ -94,7 +94,9 @@ class MqttBodyReader
     std::string String();    //!< 1.5.4
     std::string TopicName(); //!< 4.7
     SharedBytes Binary();    //!< 1.5.6
-    uint16_t PacketId();     //!< 2.2.1
+
+    /// 2.2.1. @param ifZero the standard names no reason code; ours are those of mosquitto
+    uint16_t PacketId(MqttReasonCode ifZero = MqttReasonCode::PROTOCOL_ERROR);
 
     SharedBytes Rest()
     {

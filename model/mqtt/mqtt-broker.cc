@@ -13,6 +13,7 @@
 #include "ns3/mqtt-connect-rules.h"
 #include "ns3/mqtt-framing.h"
 #include "ns3/mqtt-string.h"
+#include "ns3/mqtt-topic-levels.h"
 #include "ns3/pointer.h"
 #include "ns3/simulator.h"
 #include "ns3/string.h"
@@ -679,6 +680,10 @@ MqttBroker::TakeOver(const MqttConnect& connect)
         session->isResumed = !connect.cleanStart;
         End(*session->connection, MqttSessionEnd::TAKEN_OVER, MqttReasonCode::SESSION_TAKEN_OVER);
     }
+    else if (session) // its client is back in time, if with a clean start [MQTT-3.1.2-8]
+    {
+        session->willEvent.Cancel();
+    }
 }
 
 void
@@ -1020,7 +1025,10 @@ MqttBroker::MakeMessage(MqttPublish publish) const
 bool
 MqttBroker::MayWrite(const MqttSession& session, const std::string& topic) const
 {
-    const bool isReserved = topic.compare(0, 4, "$SYS") == 0 || topic.compare(0, 7, "$share/") == 0;
+    // As in mosquitto, a bridge may say there whether it is connected.
+    const bool isReserved = (topic.compare(0, 4, "$SYS") == 0 &&
+                             !MqttTopicMatches("$SYS/broker/connection/+/state", topic)) ||
+                            topic.compare(0, 7, "$share/") == 0;
     return !isReserved &&
            (!m_access || m_access->MayWrite(session.clientId, session.userName, topic));
 }

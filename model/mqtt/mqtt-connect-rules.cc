@@ -39,7 +39,7 @@ JudgeMqttConnect(const MqttConnect& connect,
     {
         return MqttReasonCode::BAD_AUTHENTICATION_METHOD;
     }
-    if (!IsV5(connect) && connect.clientId.empty() && !connect.cleanStart)
+    if (!IsV5(connect) && connect.clientId.empty() && (!connect.cleanStart || connect.isVersion31))
     {
         return MqttReasonCode::CLIENT_IDENTIFIER_NOT_VALID; // 3.1.1: [MQTT-3.1.3-8]
     }
@@ -82,7 +82,9 @@ AcceptMqttConnect(const MqttConnect& connect,
                   const std::string& clientId,
                   bool sessionPresent)
 {
-    MqttConnack connack{sessionPresent, MqttReasonCode::SUCCESS, {}};
+    MqttConnack connack{sessionPresent && !connect.isVersion31 /* which has no such flag */,
+                        MqttReasonCode::SUCCESS,
+                        {}};
     if (!IsV5(connect))
     {
         return connack;

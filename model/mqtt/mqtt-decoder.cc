@@ -66,10 +66,17 @@ MqttPacket
 DecodeConnect(MqttBodyReader& body)
 {
     MqttConnect packet;
-    body.RequireIfRead(body.RawText() == "MQTT",
+    const auto name = body.RawText();
+    body.RequireIfRead(name == "MQTT" || name == "MQIsdp",
                        "the protocol name is not MQTT [MQTT-3.1.2-1]",
                        MqttReasonCode::UNSUPPORTED_PROTOCOL_VERSION);
     packet.protocolLevel = body.U8();
+    if (name ==
+        "MQIsdp") // MQTT V3.1 Protocol Specification, 3.1: this name goes with level 3 alone
+    {
+        packet.isVersion31 = packet.protocolLevel == 3;
+        packet.protocolLevel = packet.isVersion31 ? static_cast<uint8_t>(MqttVersion::V3_1_1) : 0;
+    }
     const auto version = static_cast<MqttVersion>(packet.protocolLevel);
     if (version != MqttVersion::V3_1_1 && version != MqttVersion::V5_0)
     {
@@ -212,7 +219,7 @@ MqttPacket
 DecodeSubscribe(MqttBodyReader& body)
 {
     MqttSubscribe packet;
-    packet.packetId = body.PacketId();
+    packet.packetId = body.PacketId(MqttReasonCode::MALFORMED_PACKET);
     if (body.IsV5())
     {
         packet.properties = ReadProperties(body, MqttPropertyHolder::SUBSCRIBE);
@@ -254,7 +261,7 @@ MqttPacket
 DecodeUnsubscribe(MqttBodyReader& body)
 {
     MqttUnsubscribe packet;
-    packet.packetId = body.PacketId();
+    packet.packetId = body.PacketId(MqttReasonCode::MALFORMED_PACKET);
     if (body.IsV5())
     {
         packet.properties = ReadProperties(body, MqttPropertyHolder::UNSUBSCRIBE);

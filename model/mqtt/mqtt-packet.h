@@ -62,6 +62,7 @@ struct MqttConnect
     std::optional<std::string> userName;
     std::optional<SharedBytes> password;
     MqttProperties properties{}; //!< [v5]
+    bool isVersion31{false};     //!< it is of MQTT 3.1, which is read as 3.1.1: protocolLevel is 4
 };
 
 /// 3.2: the answer to CONNECT. @ingroup iot-ledger

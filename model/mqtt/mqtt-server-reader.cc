@@ -23,6 +23,18 @@ IsAny(const MqttPacket& packet)
     return (std::holds_alternative<Packets>(packet) || ...);
 }
 
+/// @return a packet of MQTT 3.1 as 3.1.1 has it. In 3.1 (section 2.1), a PUBREL, SUBSCRIBE or
+/// UNSUBSCRIBE that is sent again has the DUP flag.
+SharedBytes
+WithoutDup(const SharedBytes& packet)
+{
+    constexpr uint8_t DUP = 0x08;
+    const bool hasDup = packet[0] == 0x6a || packet[0] == 0x8a || packet[0] == 0xaa;
+    return hasDup ? SharedBytes(std::vector<uint8_t>{static_cast<uint8_t>(packet[0] ^ DUP)})
+                        .Join(packet.Slice(1))
+                  : packet;
+}
+
 } // namespace
 
 std::optional<MqttPacket>
@@ -40,9 +52,11 @@ MqttServerReader::Read(const SharedBytes& bytes, const MqttServerLimits& limits,
         fault = {MqttReasonCode::PROTOCOL_ERROR, "a second CONNECT [MQTT-3.1.0-2]"};
         return std::nullopt;
     }
-    auto packet = MqttCodec::Decode(bytes, m_version, &fault);
+    auto packet = MqttCodec::Decode(m_isVersion31 ? WithoutDup(bytes) : bytes, m_version, &fault);
     if (packet)
     {
+        const auto* connect = std::get_if<MqttConnect>(&*packet);
+        m_isVersion31 = connect ? connect->isVersion31 : m_isVersion31;
         fault = Check(*packet, limits);
     }
     return fault.rule.empty() ? std::move(packet) : std::nullopt;

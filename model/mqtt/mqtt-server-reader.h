@@ -51,6 +51,7 @@ class MqttServerReader
 
     MqttVersion m_version{MqttVersion::V3_1_1};
     bool m_isOpen{false};
+    bool m_isVersion31{false};
     std::unique_ptr<MqttTopicAliases> m_aliases; //!< null: none in use
 };
 

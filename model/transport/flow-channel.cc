@@ -10,6 +10,7 @@
 #include "ns3/simulator.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace ns3
 {
@@ -103,6 +104,19 @@ FlowChannel::SetBuffers(uint32_t send, uint32_t receive)
 {
     m_sendBuffer = send > 0 ? send : m_sendBuffer;
     m_receiveBuffer = receive > 0 ? receive : m_receiveBuffer;
+}
+
+void
+FlowChannel::SetReading(bool isReading)
+{
+    if (!isReading && !m_unread)
+    {
+        m_unread = std::make_unique<Unread>();
+    }
+    if (m_unread && std::exchange(m_unread->isPaused, !isReading) && isReading)
+    {
+        Simulator::ScheduleNow(&FlowChannel::ReadOn, Ptr<FlowChannel>(this), false);
+    }
 }
 
 void
@@ -299,6 +313,10 @@ FlowChannel::Push()
         m_waitingBytes -= bytes;
         Transmit(static_cast<uint32_t>(bytes), std::move(complete), sentOfFirst);
     }
+    if (m_waitingBytes > 0 && m_flights.empty())
+    {
+        return; // the peer does not read: its ReadOn has this end go on
+    }
     if (m_waitingBytes > 0)
     {
         const auto comesFirst = [](const Flight& a, const Flight& b) { return a.acked < b.acked; };
@@ -332,9 +350,12 @@ FlowChannel::GetRoom()
         segments += flight.segments;
         bytes += flight.bytes;
     }
-    const uint64_t buffer =
-        std::min<uint64_t>(GetSendBuffer(),
-                           m_other ? m_other->m_receiveBuffer : m_settings->receiveBuffer);
+    uint64_t peerRoom = m_other ? m_other->m_receiveBuffer : m_settings->receiveBuffer;
+    if (m_other && m_other->m_unread)
+    {
+        peerRoom -= std::min(peerRoom, m_other->m_unread->bytes);
+    }
+    const uint64_t buffer = std::min(GetSendBuffer(), peerRoom);
     if (segments >= m_window || bytes >= buffer)
     {
         return 0;
@@ -773,7 +794,34 @@ FlowChannel::Receive(const Messages& messages)
     for (auto message = messages.begin(); message != messages.end() && m_state != State::ENDED;
          ++message)
     {
+        if (m_unread)
+        {
+            m_unread->messages.push_back(*message);
+            m_unread->bytes += message->GetSize();
+            continue;
+        }
         Take(*message);
+    }
+}
+
+void
+FlowChannel::ReadOn(bool evenIfPaused)
+{
+    while (m_unread && !m_unread->messages.empty() && (evenIfPaused || !m_unread->isPaused))
+    {
+        const SharedBytes message = std::move(m_unread->messages.front());
+        m_unread->messages.pop_front();
+        m_unread->bytes -= message.GetSize();
+        Take(message);
+    }
+    if (m_unread && !m_unread->isPaused)
+    {
+        m_unread = nullptr;
+    }
+    if (m_other && m_other->m_waitingBytes > 0 && m_other->m_push.IsExpired())
+    {
+        m_other->m_push =
+            Simulator::Schedule(m_latency / 2, &FlowChannel::Push, m_other); // it hears of the room
     }
 }
 
@@ -823,6 +871,7 @@ FlowChannel::Leave()
     m_waiting = {};
     m_waitingBytes = 0;
     m_held = nullptr;
+    m_unread = nullptr;
     m_flights = {};
     if (m_other)
     {
@@ -834,6 +883,10 @@ FlowChannel::Leave()
 void
 FlowChannel::End(CloseReason reason)
 {
+    if (m_unread)
+    {
+        ReadOn(true);
+    }
     if (m_state == State::ENDED)
     {
         return;

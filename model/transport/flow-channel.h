@@ -70,6 +70,7 @@ class FlowChannel : public MessageChannel
 
     void SetNoDelay(bool isSet) override;
     void SetBuffers(uint32_t send, uint32_t receive) override;
+    void SetReading(bool isReading) override;
     void Send(const SharedBytes& message) override;
     uint64_t GetBacklog() const override;
     void Close() override;
@@ -117,6 +118,14 @@ class FlowChannel : public MessageChannel
         bool isLost;
         bool isEnd;        //!< the peer has closed
         uint32_t later{0}; //!< segments that have arrived after it, if it is lost
+    };
+
+    /// What is in the receive buffer, as the owner has paused reading.
+    struct Unread
+    {
+        std::deque<SharedBytes> messages;
+        uint64_t bytes{0};
+        bool isPaused{true};
     };
 
     void Open(std::shared_ptr<const FlowSettings> settings,
@@ -180,6 +189,7 @@ class FlowChannel : public MessageChannel
     void Hold(Held part);
     void Release();
     void Receive(const Messages& messages);
+    void ReadOn(bool evenIfPaused);        //!< hands over what is unread
     void Take(const SharedBytes& message); //!< hands it over, if its framing is right
     void HandleEnd();                      //!< answers the peer's close, and ends
 
@@ -217,6 +227,7 @@ class FlowChannel : public MessageChannel
 
     std::unique_ptr<std::deque<Held>> m_held;
     EventId m_release;
+    std::unique_ptr<Unread> m_unread; //!< null: messages are handed over as they come
     Time m_lastReceived;
     Time m_receivingSince; //!< a part of a message that is on its way
     Time m_receivingUntil;

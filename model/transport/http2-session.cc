@@ -46,18 +46,6 @@ MakeFields(const std::vector<Http2Header>& headers)
 
 } // namespace
 
-MessageFraming::Extent
-Http2Framing::Measure(const uint8_t* /* data */, std::size_t size) const
-{
-    return {size > 0 ? Verdict::KNOWN : Verdict::INCOMPLETE, size};
-}
-
-std::size_t
-Http2Framing::GetHeaderLimit() const
-{
-    return MAX_PIECE;
-}
-
 /// The callbacks of libnghttp2.
 struct Http2SessionCallbacks
 {

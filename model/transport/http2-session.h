@@ -22,23 +22,6 @@ namespace ns3
 namespace iotledger
 {
 
-/**
- * @ingroup iot-ledger
- * @brief Makes a channel hand over the bytes of HTTP/2 as they come, without looking for frames.
- *
- * A frame may come in pieces, and a piece may hold several frames. libnghttp2 finds the frames (RFC
- * 9113, section 4.1) and reports their faults to the peer in a GOAWAY. Finding them here as well
- * would only copy every byte once more.
- */
-class Http2Framing : public MessageFraming
-{
-  public:
-    static constexpr std::size_t MAX_PIECE = 65536; //!< [B]
-
-    Extent Measure(const uint8_t* data, std::size_t size) const override;
-    std::size_t GetHeaderLimit() const override;
-};
-
 /// A header field to be sent.
 struct Http2Header
 {

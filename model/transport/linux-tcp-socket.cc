@@ -105,6 +105,33 @@ LinuxTcpSocket::TuneSendBuffer()
     m_txBuffer->SetMaxBufferSize(GetTunedSendBuffer(GetInitialCwnd(), GetSegSize()));
 }
 
+void
+LinuxTcpSocket::UpdateWindow()
+{
+    const auto& buffer = *m_tcb->m_rxBuffer;
+    const uint32_t room = buffer.MaxBufferSize() - buffer.Size();
+    if (room >= m_tcb->m_segmentSize && room / 2 >= m_advWnd)
+    {
+        AnnounceWindow(buffer.NextRxSequence(), m_rto);
+    }
+}
+
+void
+LinuxTcpSocket::AnnounceWindow(SequenceNumber32 next, Time wait)
+{
+    constexpr int64_t LONGEST = 120; // [s] Linux, TCP_RTO_MAX
+    if (m_state == ESTABLISHED && m_tcb->m_rxBuffer->NextRxSequence() == next &&
+        wait < Seconds(LONGEST))
+    {
+        SendEmptyPacket(TcpHeader::ACK);
+        Simulator::Schedule(wait,
+                            &LinuxTcpSocket::AnnounceWindow,
+                            Ptr<LinuxTcpSocket>(this),
+                            next,
+                            wait * 2);
+    }
+}
+
 int
 LinuxTcpSocket::Send(Ptr<Packet> packet, uint32_t flags)
 {

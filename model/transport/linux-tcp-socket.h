@@ -56,6 +56,11 @@ class LinuxTcpSocket : public TcpSocketBase
 
     void TuneSendBuffer(); //!< has the send buffer grow with the congestion window
 
+    /// Tells the peer that the receive window has doubled, if it has (Linux, tcp_cleanup_rbuf).
+    /// ns-3's socket never does.
+    /// Call it when the program has read after a pause.
+    void UpdateWindow();
+
     int Send(Ptr<Packet> packet, uint32_t flags) override;
 
   protected:
@@ -103,6 +108,11 @@ class LinuxTcpSocket : public TcpSocketBase
         Time sent;
         bool isAgain; //!< it is a retransmission
     };
+
+    /// Sends the window, and again while no data comes: an ns-3 peer does not probe a window that
+    /// is small but open.
+    /// @param next the byte that is awaited @param wait until the next time
+    void AnnounceWindow(SequenceNumber32 next, Time wait);
 
     void TakeAck(Ptr<Packet> packet, const TcpHeader& header);
 

@@ -7,6 +7,7 @@
 #include "message-assembler.h"
 
 #include <algorithm>
+#include <array>
 #include <cstring>
 
 namespace ns3
@@ -54,12 +55,13 @@ MessageAssembler::Add(const SharedBytes& bytes)
 void
 MessageAssembler::AddZeros(uint64_t size)
 {
-    static constexpr uint8_t ZERO = 0;
+    static constexpr std::array<uint8_t, 4096> ZEROS{};
     while (size > 0 && !m_malformed)
     {
         if (m_size == 0)
         {
-            size -= TakePart(&ZERO, 1);
+            size -= TakePart(ZEROS.data(),
+                             std::min<uint64_t>({size, ZEROS.size(), m_framing->GetHeaderLimit()}));
             continue;
         }
         const uint64_t missing = m_size - m_head.size() - m_zeros;

@@ -80,6 +80,11 @@ MessageChannel::SetBuffers(uint32_t /* send */, uint32_t /* receive */)
 }
 
 void
+MessageChannel::SetReading(bool /* isReading */)
+{
+}
+
+void
 MessageChannel::Replay(const std::vector<SharedBytes>& messages, std::optional<CloseReason> end)
 {
     for (const auto& message : messages)

@@ -97,6 +97,12 @@ class MessageChannel : public Object
     /// Call it before anything is sent. @param send, receive 0: the transport decides
     virtual void SetBuffers(uint32_t send, uint32_t receive);
 
+    /// Pauses reading, or resumes it. During a pause, what comes stays in the receive buffer, and
+    /// the peer has to wait once
+    /// that is full. Messages that were taken out already are still handed over, and so is all the
+    /// rest when the peer ends the connection. By default a channel cannot pause.
+    virtual void SetReading(bool isReading);
+
     /// Gives the callbacks what came before they were set. @param end nothing: the channel lives
     void Replay(const std::vector<SharedBytes>& messages, std::optional<CloseReason> end);
 

@@ -96,6 +96,28 @@ SetProtocol(SSL_CTX* context, const TlsSettings& settings)
     SSL_CTX_set_options(context, SSL_OP_NO_RENEGOTIATION);
 }
 
+/// SSL_CTX_set_alpn_select_cb(3). @param protocol the std::string of the one that the server speaks
+int
+SelectProtocol(SSL* /* ssl */,
+               const unsigned char** chosen,
+               unsigned char* chosenSize,
+               const unsigned char* offered,
+               unsigned int size,
+               void* protocol)
+{
+    for (unsigned int at = 0; at < size; at += 1 + offered[at]) // OpenSSL has checked the lengths
+    {
+        if (std::string_view(reinterpret_cast<const char*>(offered + at + 1), offered[at]) ==
+            *static_cast<std::string*>(protocol))
+        {
+            *chosen = offered + at + 1;
+            *chosenSize = offered[at];
+            return SSL_TLSEXT_ERR_OK;
+        }
+    }
+    return SSL_TLSEXT_ERR_ALERT_FATAL; // RFC 7301, section 3.2
+}
+
 void
 SetCredentials(SSL_CTX* context, const TlsCredentials& credentials)
 {
@@ -241,6 +263,10 @@ OpensslTlsEndpoint::SetServer(SSL_CTX* context)
         static_cast<unsigned int>(TLS_SESSION_CONTEXT.size()));
     SSL_CTX_set_timeout(context, static_cast<long>(m_settings.ticketLifetime));
     SSL_CTX_set_num_tickets(context, TLS_TICKETS);
+    if (!m_settings.applicationProtocol.empty())
+    {
+        SSL_CTX_set_alpn_select_cb(context, &SelectProtocol, &m_settings.applicationProtocol);
+    }
     SSL_CTX_set_session_ticket_cb(context, &DateTicket, &JudgeTicket, this);
 }
 

@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace ns3
 {
@@ -97,6 +98,21 @@ TcpMessageChannel::SetBuffers(uint32_t send, uint32_t receive)
     if (m_socket && receive > 0)
     {
         m_socket->SetAttribute("RcvBufSize", UintegerValue(receive));
+    }
+}
+
+void
+TcpMessageChannel::SetReading(bool isReading)
+{
+    if (!std::exchange(m_isReading, isReading) && isReading)
+    {
+        Simulator::ScheduleNow([self = Ptr<TcpMessageChannel>(this)] {
+            self->Read(false);
+            if (self->m_socket)
+            {
+                self->m_socket->UpdateWindow();
+            }
+        });
     }
 }
 
@@ -194,16 +210,23 @@ TcpMessageChannel::HandleRefused(Ptr<Socket> /* socket */)
 }
 
 void
-TcpMessageChannel::HandleReadable(Ptr<Socket> socket)
+TcpMessageChannel::HandleReadable(Ptr<Socket> /* socket */)
+{
+    Read(false);
+}
+
+void
+TcpMessageChannel::Read(bool evenIfPaused)
 {
     Ptr<TcpMessageChannel> alive(this); // a callback may let go of the last reference
     std::array<uint8_t, READ_SIZE> bytes;
-    while (auto packet = socket->Recv(READ_SIZE, 0))
+    while (m_socket && (m_isReading || evenIfPaused))
     {
-        const uint32_t size = packet->CopyData(bytes.data(), bytes.size());
+        const auto packet = m_socket->Recv(READ_SIZE, 0);
+        const uint32_t size = packet ? packet->CopyData(bytes.data(), bytes.size()) : 0;
         if (size == 0)
         {
-            break; // end of stream
+            break; // there is no more now, or the stream has ended
         }
         m_lastReceived = Simulator::Now();
         m_assembler->Add(bytes.data(), size);
@@ -225,6 +248,11 @@ TcpMessageChannel::HandleClosed(Ptr<Socket> /* socket */)
 {
     // ns-3 calls this for a FIN and for a RST alike; only a FIN has moved the state on.
     const auto state = m_socket->GetState();
+    Ptr<TcpMessageChannel> alive(this);
+    if (m_socket->GetRxAvailable() > 0)
+    {
+        Read(true);
+    }
     End(state == TcpSocket::CLOSE_WAIT || state == TcpSocket::LAST_ACK ||
                 state == TcpSocket::TIME_WAIT
             ? CloseReason::CLOSED
@@ -241,8 +269,8 @@ void
 TcpMessageChannel::HandleState(TcpSocket::TcpStates_t /* from */, TcpSocket::TcpStates_t to)
 {
     // If this end closed first, ns-3 reports the end only after TIME_WAIT, but the peer has closed
-    // by now.
-    if (to == TcpSocket::TIME_WAIT)
+    // by now. If both close at once and a FIN is lost, ns-3 stays in CLOSING for ever.
+    if ((to == TcpSocket::TIME_WAIT || to == TcpSocket::CLOSING) && m_ended.IsExpired())
     {
         m_ended = Simulator::ScheduleNow(&TcpMessageChannel::End, this, CloseReason::CLOSED);
     }
@@ -320,7 +348,7 @@ TcpMessageChannel::End(CloseReason reason)
     auto closed = std::move(m_closed);
     auto socket = m_socket;
     Drop();
-    if (reason == CloseReason::CLOSED)
+    if (reason == CloseReason::CLOSED && socket->GetState() != TcpSocket::CLOSING)
     {
         socket->Close();
     }

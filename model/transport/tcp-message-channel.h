@@ -43,6 +43,7 @@ class TcpMessageChannel : public MessageChannel
 
     void SetNoDelay(bool isSet) override;
     void SetBuffers(uint32_t send, uint32_t receive) override;
+    void SetReading(bool isReading) override;
     void Send(const SharedBytes& message) override;
     uint64_t GetBacklog() const override;
     void Close() override;
@@ -62,6 +63,7 @@ class TcpMessageChannel : public MessageChannel
     void HandleBroken(Ptr<Socket> socket);
     void HandleState(TcpSocket::TcpStates_t from, TcpSocket::TcpStates_t to);
 
+    void Read(bool evenIfPaused); //!< hands over what the socket has
     void Flush();                 //!< moves waiting bytes to the socket while it has room
     void WatchRoom();             //!< has the socket report room only while bytes wait
     void Drop();                  //!< gives up the socket, which calls back no more
@@ -75,6 +77,7 @@ class TcpMessageChannel : public MessageChannel
     Time m_lastReceived;
     bool m_closing{false}; //!< Close was called: no more Send, close the socket when drained
     bool m_isConnected{false};
+    bool m_isReading{true};
     bool m_watchesRoom{false};
     EventId m_ended; //!< reports an orderly end
 };

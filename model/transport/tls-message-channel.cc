@@ -93,6 +93,12 @@ TlsMessageChannel::SetBuffers(uint32_t send, uint32_t receive)
 }
 
 void
+TlsMessageChannel::SetReading(bool isReading)
+{
+    m_below->SetReading(isReading);
+}
+
+void
 TlsMessageChannel::Send(const SharedBytes& message)
 {
     if (m_hasEnded || m_isClosing || m_peerHasClosed || message.IsEmpty())

@@ -74,6 +74,7 @@ class TlsMessageChannel : public MessageChannel
 
     void SetNoDelay(bool isSet) override;
     void SetBuffers(uint32_t send, uint32_t receive) override;
+    void SetReading(bool isReading) override;
     void Send(const SharedBytes& message) override;
     uint64_t GetBacklog() const override;
     void Close() override;

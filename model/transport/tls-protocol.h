@@ -116,8 +116,8 @@ TlsAlert GetTlsAlert(CertificateVerdict verdict);
 struct TlsCredentials
 {
     std::vector<SharedBytes> chain; //!< own DER certificates, the leaf first; empty: none
-    SharedBytes privateKey; //!< DER PrivateKeyInfo of the leaf; modelled execution needs none
-    CertificateTrust trust; //!< what the peer's certificates are judged by
+    SharedBytes privateKey;      //!< DER PrivateKeyInfo of the leaf; modelled execution needs none
+    CertificateTrust trust;      //!< what the peer's certificates are judged by
     const MlDsa* mlDsa{nullptr}; //!< what the authority's certificates have; null: ECDSA or RSA
 };
 
@@ -127,12 +127,13 @@ struct TlsSettings
     TlsVersion version{TlsVersion::TLS_1_3};
     TlsCipherSuite suite{TlsCipherSuite::AES_256_GCM_SHA384};
     TlsGroup group{TlsGroup::X25519};
-    bool clientAuthentication{false}; //!< a server insists on certificates of its clients
-    bool resumption{false};           //!< a client comes back with the tickets that servers issue
-    std::string serverName;           //!< that a client asks for and expects; empty: any server
-    int64_t epoch{0};                 //!< [s] since 1970-01-01 UTC, of simulated time zero
-    int64_t ticketLifetime{0};        //!< [s]
-    const MlDsa* mlDsa{nullptr};      //!< offered before the other signature schemes; null: none
+    bool clientAuthentication{false};  //!< a server insists on certificates of its clients
+    bool resumption{false};            //!< a client comes back with the tickets that servers issue
+    std::string serverName;            //!< that a client asks for and expects; empty: any server
+    int64_t epoch{0};                  //!< [s] since 1970-01-01 UTC, of simulated time zero
+    int64_t ticketLifetime{0};         //!< [s]
+    const MlDsa* mlDsa{nullptr};       //!< offered before the other signature schemes; null: none
+    std::string applicationProtocol{}; //!< that a server of OpenSSL agrees to; empty: none
 
     int64_t GetTime() const; //!< @return [s] since 1970-01-01 UTC, now in the simulation
 };

@@ -87,6 +87,12 @@ TlsTransport::GetTypeId()
                           StringValue(""),
                           MakeStringAccessor(&TlsTransport::m_serverName),
                           MakeStringChecker())
+            .AddAttribute("ApplicationProtocol",
+                          "Protocol that a server in real execution agrees to if a client offers "
+                          "it, such as h2 (ALPN, RFC 7301); empty: none",
+                          StringValue(""),
+                          MakeStringAccessor(&TlsTransport::m_applicationProtocol),
+                          MakeStringChecker())
             .AddAttribute("Epoch",
                           "Simulated time zero [s] since 1970-01-01 UTC, which certificates are "
                           "judged by (default: 2026-01-01)",
@@ -260,7 +266,8 @@ TlsTransport::MakeSettings() const
             m_serverName,
             static_cast<int64_t>(m_epoch),
             m_ticketLifetime.GetNanoSeconds() / 1'000'000'000,
-            m_credentials.mlDsa};
+            m_credentials.mlDsa,
+            m_applicationProtocol};
 }
 
 std::shared_ptr<TlsEndpoint>

@@ -58,7 +58,7 @@ FuzzServer(const uint8_t* data, std::size_t size, std::size_t piece)
     });
     server->Listen(transport, nullptr, PORT);
     const auto channel = DynamicCast<LoopbackChannel>(
-        transport->Connect(nullptr, GetRemote(), std::make_shared<Http2Framing>()));
+        transport->Connect(nullptr, GetRemote(), std::make_shared<StreamFraming>()));
     Simulator::Stop(MilliSeconds(3));
     Simulator::Run();
     SendInPieces(*channel, data, size, piece);
@@ -72,7 +72,7 @@ FuzzClient(const uint8_t* data, std::size_t size, std::size_t piece)
     Ptr<LoopbackChannel> channel;
     transport->Listen(nullptr,
                       PORT,
-                      std::make_shared<Http2Framing>(),
+                      std::make_shared<StreamFraming>(),
                       [&channel](Ptr<MessageChannel> accepted) {
                           channel = channel ? channel : DynamicCast<LoopbackChannel>(accepted);
                       });

@@ -158,7 +158,7 @@ class GrpcWorld : public ::testing::Test
     Ptr<LoopbackChannel> ConnectRaw()
     {
         auto channel = DynamicCast<LoopbackChannel>(
-            transport->Connect(nullptr, GetRemote(), std::make_shared<Http2Framing>()));
+            transport->Connect(nullptr, GetRemote(), std::make_shared<StreamFraming>()));
         Watch(channel);
         return channel;
     }
@@ -168,7 +168,7 @@ class GrpcWorld : public ::testing::Test
     {
         transport->Listen(nullptr,
                           PORT,
-                          std::make_shared<Http2Framing>(),
+                          std::make_shared<StreamFraming>(),
                           [this](Ptr<MessageChannel> channel) {
                               accepted = channel;
                               Watch(channel);

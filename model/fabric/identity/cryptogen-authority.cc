@@ -118,14 +118,9 @@ CryptogenAuthority::Issue(const Leaf& leaf)
     }
     form.extensions.emplace_back("basicConstraints", "critical,CA:FALSE");
     form.extensions.emplace_back("authorityKeyIdentifier", "keyid:always");
-    std::string names;
-    for (const auto& host : leaf.hosts)
+    if (!leaf.hosts.empty())
     {
-        names += (names.empty() ? "DNS:" : ",DNS:") + host;
-    }
-    if (!names.empty())
-    {
-        form.extensions.emplace_back("subjectAltName", names);
+        form.extensions.emplace_back("subjectAltName", ListAlternativeNames(leaf.hosts));
     }
     const auto key = MakeKey();
     const auto certificate = m_maker.Make(form, key.get(), &m_self);

@@ -40,7 +40,7 @@ class CryptogenAuthority
     {
         std::string commonName;
         std::vector<std::string> units; //!< organisational units
-        std::vector<std::string> hosts; //!< DNS names
+        std::vector<std::string> hosts; //!< DNS names and addresses
         bool isForTls;
         int64_t notAfter{0}; //!< [s] since 1970-01-01 UTC; 0: as all certificates
     };

@@ -102,11 +102,14 @@ FabricOrganization::Certify(const CertificateRequest& request, FabricRole role, 
 }
 
 CertifiedKey
-FabricOrganization::IssueTls(const std::string& name, FabricRole role)
+FabricOrganization::IssueTls(const std::string& name,
+                             FabricRole role,
+                             const std::vector<std::string>& moreHosts)
 {
     const auto commonName = GetCommonName(name, role);
-    const auto hosts =
+    auto hosts =
         IsUser(role) ? std::vector<std::string>() : std::vector<std::string>{commonName, name};
+    hosts.insert(hosts.end(), moreHosts.begin(), moreHosts.end());
     return m_tlsAuthority->Issue({commonName, {}, hosts, true});
 }
 

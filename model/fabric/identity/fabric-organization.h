@@ -74,7 +74,10 @@ class FabricOrganization
 
     /// @return a TLS key with a certificate for the node or user @p name (without the domain). The
     /// certificate of a node names its host.
-    CertifiedKey IssueTls(const std::string& name, FabricRole role);
+    /// @param moreHosts further DNS names and addresses of a node
+    CertifiedKey IssueTls(const std::string& name,
+                          FabricRole role,
+                          const std::vector<std::string>& moreHosts = {});
 
     /// Puts @p identity on the revocation list. @param time [s] since 1970-01-01 UTC
     void Revoke(const FabricIdentity& identity, int64_t time);

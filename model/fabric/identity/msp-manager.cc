@@ -12,6 +12,7 @@
 #include "ns3/certificate-fields.h"
 #include "ns3/ecdsa-signature.h"
 #include "ns3/fabric-message.h"
+#include "ns3/openssl-crypto.h"
 #include "ns3/pem-encoding.h"
 
 #include <utility>
@@ -137,6 +138,12 @@ MspManager::Verify(const FabricIdentity& identity,
                    Crypto& crypto)
 {
     auto verified = crypto.EcdsaVerify(identity.GetPublicKey(), data, signature);
+    if (!verified.value &&
+        crypto.IsModelled()) // it is no placeholder: a real program may have made it
+    {
+        verified.value = OpensslCrypto(crypto.GetRandomBytes())
+                             .EcdsaVerify(identity.GetPublicKey(), data, signature);
+    }
     const auto numbers = EcdsaSignature::Decode(signature);
     return {verified.value && numbers && numbers->HasLowS(), verified.cost};
 }

@@ -122,7 +122,7 @@ class MspManager
     static Time DrawCost(const MspJudgement& judgement, Crypto& crypto);
 
     /// @return whether @p signature is that of @p identity over @p data. One with high S is refused
-    /// (bccsp/sw/ecdsa.go, verifyECDSA).
+    /// (bccsp/sw/ecdsa.go, verifyECDSA). A real signature holds in modelled execution, too.
     static Costed<bool> Verify(const FabricIdentity& identity,
                                const SharedBytes& data,
                                const SharedBytes& signature,

@@ -97,7 +97,14 @@ GatewayService::HandleEvaluate(const SharedBytes& bytes, const Call& call)
         call->Fail(GrpcCode::UNAVAILABLE, DescribeUnknown(channel));
         return;
     }
-    const auto groups = m_directory.FindEndorsers(channel, unpacked->chaincode);
+    auto groups = m_directory.FindEndorsers(channel, unpacked->chaincode);
+    const auto& targets = request.target_organizations();
+    for (auto group = groups.begin(); !targets.empty() && group != groups.end();)
+    {
+        const bool isTarget =
+            std::find(targets.begin(), targets.end(), group->first) != targets.end();
+        group = isTarget ? std::next(group) : groups.erase(group);
+    }
     std::vector<uint32_t> peers;
     if (const auto own = groups.find(m_directory.GetMsp()); own != groups.end())
     {

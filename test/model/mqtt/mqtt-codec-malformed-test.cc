@@ -39,7 +39,7 @@ TEST(MqttCodec, RefusesEveryMalformedPacket)
         {"3.14.1-1 DISCONNECT flags", "e2 00"},
         {"2.2.3 fifth length byte", "30 80 80 80 80 01"},
         {"3.1.2-1 protocol name", "10 0c 0004 'MQTt' 04 02 0000 0000"},
-        {"3.1.2-1 protocol name of 3.1", "10 0e 0006 'MQIsdp' 03 02 0000 0000"},
+        {"3.1.2-1 another protocol name", "10 0e 0006 'MQIpdp' 03 02 0000 0000"},
         {"3.1.2-3 reserved flag", "10 0c 0004 'MQTT' 04 03 0000 0000"},
         {"3.1.2-11 will QoS without will", "10 0c 0004 'MQTT' 04 0a 0000 0000"},
         {"3.1.2-15 will retain without will", "10 0c 0004 'MQTT' 04 22 0000 0000"},

@@ -47,10 +47,8 @@ def connect_mqtt_3_1(s: Script) -> None:
     """The predecessor of 3.1.1, which calls itself MQIsdp and level 3."""
     a = s.client("a")
     a.connect("dev", name="MQIsdp", level=3)
-    a.simulated("3.1.2.1: another protocol name; the simulated broker knows only MQTT", "", True)
     b = s.client("b")
     b.connect("dev", name="MQIsdp", level=4)
-    b.simulated("3.1.2.1: another protocol name; the simulated broker knows only MQTT", "", True)
     s.client("c").connect("dev", name="MQTT", level=3)
 
 

@@ -105,7 +105,7 @@ def packet_id_zero(s: Script) -> None:
     offenders(s, packets.publish(v, "t", "x", qos=1), packets.publish(v, "t", "x", qos=2),
               packets.subscribe(v, 0, ("t", 0)), packets.unsubscribe(v, 0, "t"),
               *(packets.acknowledge(kind, 0) for kind in (4, 5, 6, 7)),
-              refused=dict.fromkeys(range(2, 8), (
+              refused=dict.fromkeys(range(4, 8), (
                   "[MQTT-2.2.1-3, -4] name no reason code; it is that of PUBLISH for all", 0x82))
               if s.is_v5 else None)
 

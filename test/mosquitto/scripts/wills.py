@@ -180,7 +180,7 @@ def will_delay_and_session_end(s: Script) -> None:
 
 @script(V5)
 def will_delay_and_clean_start(s: Script) -> None:
-    """A clean start ends the session, and so the delay (3.1.3.2.2)."""
+    """A client that is back in time has no will sent, even with a clean start [MQTT-3.1.2-8]."""
     w = s.joined("w")
     w.subscribe(1, ("will", 0))
     a = s.client("a")
@@ -188,8 +188,6 @@ def will_delay_and_clean_start(s: Script) -> None:
               will_props=(("will_delay", 1000),), props=(("session_expiry", 100),))
     a.drop()
     a.connect("dev", clean=True)
-    w.simulated("3.1.2.5: the will is published when the session ends, here by the clean start",
-                packets.publish(V5, "will", "gone").hex())
     w.ping()
 
 

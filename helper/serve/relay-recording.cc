@@ -1,0 +1,135 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "relay-recording.h"
+
+#include "ns3/byte-io.h"
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <string_view>
+
+namespace ns3
+{
+namespace iotledger
+{
+namespace
+{
+
+constexpr std::string_view RECORDING_HEAD = "iot-ledger recording 1\n";
+constexpr std::size_t ENTRY_HEAD = 1 + 8 + 8 + 4; //!< [B]
+
+/// @return the next @p size bytes of a file, or fewer at its end.
+std::string
+ReadBytes(std::ifstream& file, std::size_t size)
+{
+    std::string bytes(size, '\0');
+    file.read(bytes.data(), static_cast<std::streamsize>(size));
+    bytes.resize(file.gcount());
+    return bytes;
+}
+
+} // namespace
+
+RelayRecording::RelayRecording(const std::string& path, uint64_t largest)
+    : m_file(path, std::ios::binary),
+      m_room(largest - std::min<uint64_t>(largest, RECORDING_HEAD.size()))
+{
+    if (!(m_file << RECORDING_HEAD << std::flush))
+    {
+        throw std::runtime_error(path + ": " + std::strerror(errno));
+    }
+}
+
+void
+RelayRecording::Add(const RelayEntry& entry)
+{
+    const uint64_t size = entry.data.GetSize();
+    if (m_failure.empty() && ENTRY_HEAD + size > m_room)
+    {
+        m_failure = "it has reached serve.maxRecording";
+    }
+    if (m_failure.empty())
+    {
+        m_room -= ENTRY_HEAD + size;
+        ByteWriter head;
+        head.U8(static_cast<uint8_t>(entry.kind))
+            .U64(entry.time.GetNanoSeconds())
+            .U64(entry.connection);
+        m_file << head.U32(static_cast<uint32_t>(size)).Take().ToString() << entry.data.ToString();
+    }
+}
+
+void
+RelayRecording::Flush()
+{
+    if (!m_file.flush() && m_failure.empty())
+    {
+        m_failure = "its file cannot be written";
+    }
+}
+
+const std::string&
+RelayRecording::GetFailure() const
+{
+    return m_failure;
+}
+
+RelayReplay::RelayReplay(const std::string& path)
+{
+    if (std::error_code error; !std::filesystem::is_regular_file(path, error))
+    {
+        throw std::invalid_argument(error ? error.message() : "it is no regular file");
+    }
+    m_file.open(path, std::ios::binary);
+    if (!m_file)
+    {
+        throw std::invalid_argument(std::strerror(errno));
+    }
+    if (const auto head = ReadBytes(m_file, RECORDING_HEAD.size());
+        !head.empty() && head != RECORDING_HEAD)
+    {
+        throw std::invalid_argument("it does not begin as one of this version does");
+    }
+}
+
+std::optional<RelayEntry>
+RelayReplay::Next()
+{
+    using Kind = RelayEntry::Kind;
+    ByteReader head{SharedBytes(ReadBytes(m_file, ENTRY_HEAD))};
+    const auto kind = static_cast<Kind>(head.U8());
+    const auto time = static_cast<int64_t>(head.U64());
+    const uint64_t connection = head.U64();
+    const uint32_t size = head.U32();
+    if (head.Failed())
+    {
+        return std::nullopt;
+    }
+    if (kind < Kind::OPEN || kind > Kind::STOP || time < m_last.GetNanoSeconds() ||
+        size > LARGEST_ENTRY)
+    {
+        throw std::invalid_argument("it is damaged before byte " + std::to_string(m_file.tellg()));
+    }
+    m_last = NanoSeconds(time);
+    const auto data = ReadBytes(m_file, size);
+    return data.size() < size
+               ? std::nullopt
+               : std::optional(RelayEntry{kind, connection, SharedBytes(data), m_last});
+}
+
+void
+RelayReplay::CheckAll()
+{
+    while (Next())
+    {
+    }
+}
+
+} // namespace iotledger
+} // namespace ns3

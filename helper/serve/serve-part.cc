@@ -1,0 +1,333 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "serve-part.h"
+
+#include "ns3/names.h"
+#include "ns3/scenario-point.h"
+#include "ns3/scenario-quantity.h"
+#include "ns3/simulated-clock.h"
+#include "ns3/simulation.h"
+#include "ns3/simulator.h"
+
+#include <algorithm>
+#include <memory>
+
+namespace ns3
+{
+namespace iotledger
+{
+namespace
+{
+
+const PartMaker SERVE_PART("serve", [](Simulation& simulation) { simulation.Add<ServePart>(); });
+
+} // namespace
+
+ServePart::ServePart(SharedNetwork& network)
+    : m_network(network),
+      m_relay(network.run)
+{
+    SimulatedClock::Use();
+    for (const auto& port : network.scenario.Get<ServeSettings>().ports)
+    {
+        m_ways.push_back({port});
+    }
+}
+
+void
+ServePart::AddNodes()
+{
+    for (const auto& name : m_network.scenario.Get<ServeSettings>().guests)
+    {
+        const auto node = CreateObject<Node>();
+        Names::Add(name, node);
+        m_machines.push_back(m_network.hosts.Place(name));
+        m_network.nodes.push_back({node, name, NodeTier::CLIENT});
+    }
+}
+
+void
+ServePart::Install(int64_t /* stream */)
+{
+    auto machine = m_machines.begin();
+    for (const auto& name : m_network.scenario.Get<ServeSettings>().guests)
+    {
+        m_network.resources->Watch(
+            ResourceRecorder::Source::Of(Names::Find<Node>(name), name, "guest", *machine++));
+    }
+    m_network.faults.Watch([this](const NodeFault& fault, bool begins) {
+        if (begins && fault.type == "crash")
+        {
+            m_relay.Crash(fault.node);
+        }
+    });
+}
+
+void
+ServePart::Start(std::function<void()> ended)
+{
+    m_ended = std::move(ended);
+    const auto& scenario = m_network.scenario;
+    const auto warmUp = [this, time = scenario.GetTime("serve.warmUp")] {
+        Simulator::Schedule(time, &ServePart::Open, this);
+    };
+    if (m_network.faults.IsHeld() && !scenario.GetFlag("serve.realBroker"))
+    {
+        m_network.events.Listen(
+            [warmUp](const auto& /* node */, const auto& event, const auto& /* detail */) {
+                if (event == "load-began")
+                {
+                    warmUp();
+                }
+            });
+    }
+    else
+    {
+        warmUp();
+    }
+}
+
+std::string
+ServePart::GetAwaited() const
+{
+    return m_isOver ? "" : "real programs";
+}
+
+void
+ServePart::Finish()
+{
+    EndRecording();
+    m_relay.Finish();
+}
+
+void
+ServePart::Write(const std::string& folder) const
+{
+    m_relay.GetTable().Write(folder + "/guests.csv");
+}
+
+void
+ServePart::Describe(RunStatistics& statistics) const
+{
+    statistics.warnings.insert(statistics.warnings.end(), m_warnings.begin(), m_warnings.end());
+}
+
+void
+ServePart::Dispose()
+{
+    m_relay.Finish();
+}
+
+std::vector<ServePart::Way>&
+ServePart::GetWays()
+{
+    return m_ways;
+}
+
+ServePart::Facts&
+ServePart::GetCredentials()
+{
+    return m_credentials;
+}
+
+Relay&
+ServePart::GetRelay()
+{
+    return m_relay;
+}
+
+std::vector<std::string>
+ServePart::GetLocalHosts()
+{
+    return {"localhost", "127.0.0.1", "::1"};
+}
+
+void
+ServePart::Serve(std::function<void()> opened)
+{
+    m_opened = std::move(opened);
+    const auto& scenario = m_network.scenario;
+    m_recording.emplace(scenario.GetText("serve.recording"),
+                        scenario.GetSize("serve.maxRecording"));
+    m_relay.KeepAnswers();
+}
+
+void
+ServePart::Feed(RelayEntry entry)
+{
+    entry.time = std::max({entry.time,
+                           Simulator::Now() + NanoSeconds(1),
+                           m_due.empty() ? Time() : m_due.back().time});
+    m_due.push_back(std::move(entry));
+    if (m_due.size() == 1)
+    {
+        PlanNext();
+    }
+}
+
+std::string
+ServePart::Flush()
+{
+    m_recording->Flush();
+    return m_recording->GetFailure();
+}
+
+void
+ServePart::Open()
+{
+    const auto& scenario = m_network.scenario;
+    if (m_opened)
+    {
+        m_opened();
+    }
+    else if (scenario.Find("serve.recording"))
+    {
+        m_replay.emplace(scenario.GetText("serve.recording"));
+        m_due.push_back(m_replay->Next().value_or(RelayEntry{RelayEntry::Kind::STOP}));
+        PlanNext();
+    }
+    if (scenario.Find("serve.duration"))
+    {
+        Simulator::Schedule(scenario.GetTime("serve.duration"), [] { Simulator::Stop(); });
+    }
+    else if (m_ways.empty() ||
+             (!m_recording && !m_replay)) // the other parts decide when the run ends
+    {
+        m_isOver = true;
+        m_ended();
+    }
+}
+
+/// A replay always has a next one: where it has none left, a STOP.
+RelayEntry
+ServePart::TakeNext()
+{
+    RelayEntry entry = std::move(m_due.front());
+    m_due.pop_front();
+    if (m_replay)
+    {
+        m_due.push_back(m_replay->Next().value_or(RelayEntry{RelayEntry::Kind::STOP}));
+    }
+    return entry;
+}
+
+void
+ServePart::PlanNext()
+{
+    if (!m_due.empty())
+    {
+        Simulator::Schedule(std::max(m_due.front().time - Simulator::Now(), Time()),
+                            &ServePart::ApplyDue,
+                            this);
+    }
+}
+
+void
+ServePart::ApplyDue()
+{
+    if (SimulatedClock::GetNextTime() == Simulator::Now())
+    {
+        Simulator::ScheduleNow(&ServePart::ApplyDue, this);
+        return;
+    }
+    while (!m_due.empty() && m_due.front().time <= Simulator::Now())
+    {
+        if (m_due.front().kind == RelayEntry::Kind::STOP)
+        {
+            Simulator::Stop(); // EndRecording takes the entry
+            return;
+        }
+        Apply(TakeNext());
+    }
+    PlanNext();
+}
+
+void
+ServePart::Apply(const RelayEntry& entry)
+{
+    using Kind = RelayEntry::Kind;
+    if (m_recording)
+    {
+        m_recording->Add(entry);
+    }
+    if (entry.kind == Kind::OPEN)
+    {
+        Connect(entry.connection, entry.data.ToString());
+    }
+    else if (entry.kind == Kind::WARNING)
+    {
+        const auto text = entry.data.ToString();
+        const auto event = text.substr(0, text.find(' '));
+        const auto detail = text.substr(std::min(text.size(), event.size() + 1));
+        m_network.events.Add("run", event, detail);
+        m_warnings.push_back("serve: " + detail);
+    }
+    else
+    {
+        m_relay.Apply(entry);
+    }
+}
+
+/// @param port its number as text; a replay with another scenario may name one that is not there
+void
+ServePart::Connect(uint64_t connection, const std::string& port)
+{
+    const auto number = quantity::ParseCount(port).value_or(m_ways.size());
+    if (number >= m_ways.size() || connection % 2 == 0)
+    {
+        return;
+    }
+    const auto& way = m_ways[number];
+    Ptr<MessageChannel> channel;
+    if (!m_network.faults.IsDown(way.port.node))
+    {
+        channel = m_network.transport->Connect(Names::Find<Node>(way.port.node),
+                                               way.server,
+                                               std::make_shared<StreamFraming>());
+    }
+    const bool hasPort =
+        channel && !channel->GetPeer().IsInvalid(); // the node's 16,384 may all be in use
+    m_relay.Add(connection, way.port, hasPort ? channel : nullptr);
+}
+
+/// Takes the warnings that were not due yet. Then it writes the last entry, or compares the replay
+/// with it.
+void
+ServePart::EndRecording()
+{
+    while (!m_due.empty() && (m_recording || m_due.front().kind == RelayEntry::Kind::WARNING))
+    {
+        if (const auto entry = TakeNext(); entry.kind == RelayEntry::Kind::WARNING)
+        {
+            Apply({entry.kind, 0, entry.data, Simulator::Now()});
+        }
+    }
+    const SharedBytes answers(std::to_string(m_relay.GetFingerprint()));
+    if (m_recording)
+    {
+        m_recording->Add({RelayEntry::Kind::STOP, 0, answers, Simulator::Now()});
+        if (const auto failure = Flush(); !failure.empty())
+        {
+            m_warnings.push_back("serve.recording: it ends before the run does, as " + failure);
+        }
+    }
+    else if (m_replay && m_due.front().kind == RelayEntry::Kind::STOP &&
+             m_due.front().data.IsEmpty())
+    {
+        m_warnings.emplace_back(
+            "serve.recording: it ends before its run did, and the replay ends there");
+    }
+    else if (m_replay && m_due.front().data != answers)
+    {
+        m_warnings.emplace_back(
+            "serve.recording: the simulation answers otherwise than when it was recorded, and the "
+            "real programs might then have sent other things");
+    }
+}
+
+} // namespace iotledger
+} // namespace ns3

@@ -1,0 +1,163 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "serve-section.h"
+
+#include "ns3/network-section.h"
+#include "ns3/node-group.h"
+#include "ns3/relay-recording.h"
+#include "ns3/scenario-point.h"
+#include "ns3/section.h"
+#include "ns3/text-pattern.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <stdexcept>
+
+namespace ns3
+{
+namespace iotledger
+{
+namespace
+{
+
+/// Adds a port for each server that an entry of `serve.PROTOCOL` matches. @param role of the
+/// servers, and their field
+/// @return the highest number of a guest
+uint32_t
+ReadGuestPorts(ScenarioPoint& point, const std::string& protocol, const std::string& role)
+{
+    constexpr std::size_t MOST_PORTS = 1000; // each is a file that the program has open
+    static const TextPattern guest("guest[1-9][0-9]?[0-9]?");
+    auto& ports = point.GetSettings<ServeSettings>().ports;
+    uint32_t guests = 0;
+    for (const auto& entry : point.GetEntries("serve." + protocol))
+    {
+        const auto& node = entry.GetText("node");
+        if (!guest.Matches(node))
+        {
+            entry.Refuse("node", "one of guest1 to guest999");
+        }
+        guests =
+            std::max<uint32_t>(guests, std::stoul(node.substr(node.find_first_of("123456789"))));
+        const NodeSelection servers({entry.GetText(role)});
+        const auto before = ports.size();
+        for (const auto& server : point.GetNodeNames())
+        {
+            if (server.rfind(role, 0) == 0 && servers.Matches(server))
+            {
+                ports.push_back({protocol, node, server});
+            }
+        }
+        if (ports.size() == before && !point.MayBeIncomplete())
+        {
+            entry.Refuse(role, "a " + role + " of the scenario, or a glob that matches one");
+        }
+        if (ports.size() > MOST_PORTS)
+        {
+            entry.Refuse(role, "at most 1000 ports in all");
+        }
+    }
+    return guests;
+}
+
+/// Has the first site take the guests that no site has.
+void
+SettleGuests(ScenarioPoint& point, const std::vector<std::string>& guests)
+{
+    auto& sites = point.GetSettings<NetworkSettings>().sites;
+    for (const auto& guest : guests)
+    {
+        if (!sites.empty() && !FindSite(sites, guest))
+        {
+            auto globs = sites.front().nodes.GetGlobs();
+            globs.push_back(guest);
+            sites.front().nodes = NodeSelection(globs, sites.front().nodes.GetLocation());
+        }
+    }
+}
+
+void
+CheckRealBroker(const ScenarioPoint& point)
+{
+    if (point.Has("keyVerification"))
+    {
+        point.Refuse(
+            "serve.realBroker",
+            "a scenario without keyVerification, whose registry is a part of the simulated broker",
+            "");
+    }
+    if (!point.GetEntries("serve.mqtt").empty())
+    {
+        point.Refuse("serve.mqtt", "no ports beside a real broker, which has its own", "");
+    }
+    if (!point.GetTime("serve.warmUp").IsZero())
+    {
+        point.Refuse("serve.warmUp", "0s with a real broker, which knows real time only");
+    }
+    if (!point.Has("traffic") && !point.Has("devices") && !point.Has("platform.gateways"))
+    {
+        point.Refuse("serve.realBroker",
+                     "a scenario with traffic, devices or gateways, which load the broker",
+                     "");
+    }
+}
+
+class ServeSection : public Section
+{
+  public:
+    using Section::Section;
+
+    void Read(ScenarioPoint& point) const override
+    {
+        const uint32_t ofMqtt = ReadGuestPorts(point, "mqtt", "broker");
+        const uint32_t ofFabric = ReadGuestPorts(point, "fabric", "peer");
+        auto& guests = point.GetSettings<ServeSettings>().guests;
+        guests = NameNodes("guest", std::max({1U, ofMqtt, ofFabric}));
+        point.AddNodes(guests);
+        SettleGuests(point, guests);
+        if (ofMqtt > 0)
+        {
+            point.AssumeConditions("mqtt.qos");
+        }
+
+        // Results that were moved have their recording beside their scenario.
+        namespace fs = std::filesystem;
+        const fs::path recording = point.FindText("serve.recording");
+        const auto beside = fs::path(point.GetLocation("serve.recording").file)
+                                .replace_filename(recording.filename());
+        if (std::error_code error;
+            !recording.empty() && !fs::exists(recording, error) && fs::exists(beside, error))
+        {
+            point.Set("serve.recording", fs::absolute(beside).lexically_normal().string());
+        }
+    }
+
+    void Check(ScenarioPoint& point) const override
+    {
+        if (point.GetFlag("serve.realBroker"))
+        {
+            CheckRealBroker(point);
+        }
+        try
+        {
+            if (point.Find("serve.recording"))
+            {
+                RelayReplay(point.GetText("serve.recording")).CheckAll();
+            }
+        }
+        catch (const std::invalid_argument& error)
+        {
+            point.Refuse("serve.recording", "a recording that serve has written", {}, error.what());
+        }
+    }
+};
+
+const ServeSection SERVE_SECTION("serve");
+
+} // namespace
+} // namespace iotledger
+} // namespace ns3
