@@ -164,6 +164,7 @@ BindRun(py::module_& module)
     BindOwnParts(module, run);
     BindTraces(module, run);
     BindServe(module, run);
+    BindPartitions(module, run);
 }
 
 void

@@ -41,7 +41,8 @@ PythonRun::PythonRun(Scenario scenario,
                      uint64_t run,
                      std::string folder,
                      const RunTraces& traces,
-                     py::object heed)
+                     py::object heed,
+                     std::optional<uint32_t> partition)
     : m_scenario(std::move(scenario)),
       m_folder(std::move(folder)),
       m_heed(std::move(heed))
@@ -61,7 +62,7 @@ PythonRun::PythonRun(Scenario scenario,
     }
     RngSeedManager::SetSeed(m_scenario.GetSeed());
     RngSeedManager::SetRun(run);
-    m_simulation = std::make_unique<Simulation>(m_scenario.GetPoint(), run, traces);
+    m_simulation = std::make_unique<Simulation>(m_scenario.GetPoint(), run, traces, partition);
     g_currentRun = this;
     SimulatedClock::SetWatcher(m_heed.is_none() ? nullptr : &Heed);
 }

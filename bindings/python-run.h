@@ -43,12 +43,14 @@ class PythonRun
   public:
     /// Waits for the run of another thread to be closed: ns-3 has one simulator for each process.
     /// @param heed is called every 20 ms, so that Python handles signals; None: nothing is
+    /// @param partition the only one to simulate, of a run that is cut
     /// @throws std::logic_error if this thread has another run
     PythonRun(Scenario scenario,
               uint64_t run,
               std::string folder,
               const RunTraces& traces,
-              py::object heed);
+              py::object heed,
+              std::optional<uint32_t> partition = {});
     PythonRun(const PythonRun&) = delete;
     PythonRun& operator=(const PythonRun&) = delete;
     ~PythonRun();
@@ -165,9 +167,10 @@ py::object MakePublish(DeviceNode& node,
                        const py::tuple& outcomes);
 
 void BindFuture(py::module_& module); //!< see python-future.cc, also for the two above
-void BindOwnParts(py::module_& module, py::class_<PythonRun>& run); //!< see python-parts.cc
-void BindTraces(py::module_& module, py::class_<PythonRun>& run);   //!< see python-traces.cc
-void BindServe(py::module_& module, py::class_<PythonRun>& run);    //!< see python-serve.cc
+void BindOwnParts(py::module_& module, py::class_<PythonRun>& run);   //!< see python-parts.cc
+void BindTraces(py::module_& module, py::class_<PythonRun>& run);     //!< see python-traces.cc
+void BindServe(py::module_& module, py::class_<PythonRun>& run);      //!< see python-serve.cc
+void BindPartitions(py::module_& module, py::class_<PythonRun>& run); //!< see python-partition.cc
 
 } // namespace iotledger
 } // namespace ns3

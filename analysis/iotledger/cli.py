@@ -116,6 +116,9 @@ def make_parser() -> argparse.ArgumentParser:
         epilog="Exit code: 0 done; 1 a run failed, or nothing worked in any: no verification or send "
         "came to an answer, no transaction succeeded; 2 bad usage or bad input.")
     _add_scenario(run)
+    run.add_argument("--cores", metavar="N", type=_count, default=0,
+                     help="cores for each run: its sites, or its bridged brokers, simulate side by side; the results "
+                     "are the same for any N")
     run.add_argument("--executor", metavar="WHERE", type=_executor,
                      help="make the runs on other machines, which see the output folder under the same path: "
                      "dask://HOST:PORT, or mpi if mpiexec started this command")
@@ -269,7 +272,8 @@ def run_command(options: argparse.Namespace) -> int:
     try:
         plan = sweeps.make_plan(scenario, out, options.run_point,
                                 Traces(tuple(options.pcap), options.netanim,
-                                       options.messages, options.export_blocks is not None), options.keep)
+                                       options.messages, options.export_blocks is not None), options.keep,
+                                cores=options.cores)
         if options.export_blocks:
             block_export.prepare(options.export_blocks)
     except (Exception, SystemExit) as error:

@@ -97,17 +97,23 @@ def _dask(address: str) -> Iterator[tuple[Any, int]]:
             yield executor, threads
 
 
-@contextlib.contextmanager
-def _mpi() -> Iterator[tuple[Any, int]]:
-    """Has the processes that mpiexec started make a run each at a time, but the first, which hands out."""
+def count_ranks() -> int:
+    """@return how many processes mpiexec has started. @throws ExecutorError unless there are several"""
     try:
-        from mpi4py.futures import MPIPoolExecutor
+        from mpi4py import MPI as mpi
     except ImportError:
         raise ExecutorError("executor: expected Debian's package python3-mpi4py, it is missing") from None
-    from mpi4py import MPI as mpi
-
     if mpi.COMM_WORLD.Get_size() < 2:
         raise ExecutorError("executor: expected several processes, as 'mpiexec -n 3 ./iot-ledger run … "
                             "--executor mpi' starts, got one")
+    return int(mpi.COMM_WORLD.Get_size())
+
+
+@contextlib.contextmanager
+def _mpi() -> Iterator[tuple[Any, int]]:
+    """Has the processes that mpiexec started make a run each at a time, but the first, which hands out."""
+    ranks = count_ranks()
+    from mpi4py.futures import MPIPoolExecutor
+
     with MPIPoolExecutor(main=False) as executor:
-        yield executor, mpi.COMM_WORLD.Get_size() - 1
+        yield executor, ranks - 1

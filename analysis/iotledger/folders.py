@@ -57,15 +57,18 @@ def check_same(folder: Path, scenario_yaml: str, run: int | None = None) -> Pair
     return found.defaults
 
 
-def has_run(folder: Path, scenario_yaml: str, run: int, traces: Traces, changed: Pairs, objects: str = "") -> bool:
+def has_run(folder: Path, scenario_yaml: str, run: int, traces: Traces, changed: Pairs, objects: str = "",
+            is_cut: bool = False) -> bool:
     """Whether a folder holds a run of this scenario, whole, whatever build of the program made it.
 
     @param scenario_yaml resolved @param traces that it is to have
     @param changed defaults that may be others than today, there and here
-    @param objects as `manifest.run_digest` has it
+    @param objects, is_cut as `manifest.run_digest` has them
     """
     with contextlib.suppress(manifest.ResultError):
         facts = manifest.load(folder)
+        if ("partitions" in facts) != is_cut:
+            return False
         if facts["run"] == run and traces.are_among(facts["traces"]) and manifest.has_own_inputs(facts, objects):
             found = stored.compare(facts["scenario"], facts.get("written"), scenario_yaml)
             manifest.check(folder, facts, traces)

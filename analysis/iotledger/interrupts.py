@@ -52,3 +52,11 @@ def held_back() -> Iterator[Callable[[], None]]:
         for number, handler in handlers.items():
             signal.signal(number, handler)
     let_through()
+
+
+def end_with_parent() -> None:
+    """Has Linux end this process when the one that started it dies, so that it is no orphan."""
+    import ctypes
+
+    with contextlib.suppress(AttributeError, OSError):  # not Linux
+        ctypes.CDLL(None).prctl(1, signal.SIGKILL)  # PR_SET_PDEATHSIG of linux/prctl.h

@@ -93,12 +93,14 @@ def versions(scenario_yaml: str) -> dict[str, str]:
     return found
 
 
-def run_digest(scenario_yaml: str, run: int, objects: str = "") -> str:
+def run_digest(scenario_yaml: str, run: int, objects: str = "", is_cut: bool = False) -> str:
     """What identifies one run: its resolved scenario (with the seed), its number, the program.
 
     @param objects digest of the objects of a script that the scenario names, if it names any
+    @param is_cut whether it is simulated in partitions, on however many cores
     """
-    text = json.dumps([scenario_yaml, run, program_digest(_has_ledger(scenario_yaml)), *filter(None, [objects])])
+    text = json.dumps([scenario_yaml, run, program_digest(_has_ledger(scenario_yaml)),
+                       *filter(None, [objects, is_cut])])
     return hashlib.sha256(text.encode()).hexdigest()
 
 
@@ -127,7 +129,7 @@ def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: t
     """The manifest of one run, made in the process that ran it.
 
     @param statistics what `_core.run` returned: events, simulated_seconds, profile_digests, warnings;
-           with code of the user's also code_digests and objects_digest
+           with code of the user's also code_digests and objects_digest; of a run that is cut, partitions
     @param began what `clocks` said when the run began
     @param traces what was written beside the rows, as `Traces.arguments` has it
     @param warnings what reading the scenario gave, which its resolved text no longer tells
@@ -136,6 +138,7 @@ def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: t
     scenario = yaml_value(scenario_yaml) or {}
     recording = (scenario.get("serve") or {}).get("recording")
     wall_seconds, cpu_seconds = (now - then for now, then in zip(clocks(), began))
+    partitions = statistics.get("partitions", [])
     return {
         "digest": digest,
         "run": run,
@@ -147,8 +150,9 @@ def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: t
         **({"codeDigests": statistics["code_digests"], "objectsDigest": statistics.get("objects_digest", "")}
            if "code_digests" in statistics else {}),
         "wallSeconds": wall_seconds,
-        "cpuSeconds": cpu_seconds,
-        "peakRssBytes": peak_rss_bytes(),
+        "cpuSeconds": cpu_seconds + sum(own["cpuSeconds"] for own in partitions),
+        "peakRssBytes": peak_rss_bytes() + sum(own["peakRssBytes"] for own in partitions),
+        **({"partitions": partitions} if partitions else {}),
         "traces": dict(traces or {}),
         "warnings": [*warnings, *statistics.get("warnings", ())],
         **({} if written is None else {"written": sorted(written)}),

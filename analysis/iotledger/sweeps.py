@@ -86,7 +86,7 @@ class Plan:
 
 def make_plan(scenario: Any, out: str | Path,
               run_point: str = "iotledger.worker:run_point", traces: Traces = Traces(),
-              keep: bool | None = None, objects: Mapping[str, Any] | None = None) -> Plan:
+              keep: bool | None = None, objects: Mapping[str, Any] | None = None, cores: int = 0) -> Plan:
     """Checks a sweep's every point and lays out its runs.
 
     @param scenario as `iotledger._core.Scenario`
@@ -94,6 +94,7 @@ def make_plan(scenario: Any, out: str | Path,
     @param keep whether finished runs that another build of the program made are kept. A sweep that began with
            other defaults then goes on with those
     @param objects of a script, by the names that the scenario has for them
+    @param cores for each run, which is then cut into partitions; 0: it is not
     @throws ScenarioError if a value does not fit the scenario, ValueError if a trace does not, or
             if nothing here writes the format of the merged tables; what a module of the user's raises
     """
@@ -106,23 +107,33 @@ def make_plan(scenario: Any, out: str | Path,
         if changed:
             warnings.warn(f"{out}: goes on with the defaults that it began with "
                           f"({folders.describe(changed)})", stacklevel=2)
-    plan = plan_points(expand(scenario), scenario.repetitions, Path(out), scenario.to_yaml(), traces, objects,
+    points = expand(scenario)
+    for point in points if cores else ():
+        _check_cut(scenario.at_point(point.values))
+    plan = plan_points(points, scenario.repetitions, Path(out), scenario.to_yaml(), traces, objects, cores,
                        run_point=run_point, warnings=lines, written=written)
     return replace_fields(plan, keep=keep)
 
 
+def _check_cut(scenario: Any) -> None:
+    from . import _core
+
+    _core.cut(scenario)
+
+
 def plan_points(points: list[Point], repetitions: int, out: Path, scenario_yaml: str = "",
-                traces: Traces = Traces(), objects: Mapping[str, Any] | None = None, **options: Any) -> Plan:
-    """Lays out the runs of some points. @param objects as `make_plan` has them @param options of each Task"""
+                traces: Traces = Traces(), objects: Mapping[str, Any] | None = None, cores: int = 0,
+                **options: Any) -> Plan:
+    """Lays out the runs of some points. @param objects, cores as `make_plan` has them @param options of each Task"""
     costs = {}
     parcels = _pack(points, objects or {}) if any(point.own_parts for point in points) else {}
     for point in _in_order(points):
         folder = out / point.folder
         parcel = parcels.get(point.number)
         for run in range(1, repetitions + 1):
-            costs[Task(point.number, run, str(folder / "scenario.yaml"), str(folder / f"run{run}"),
-                       manifest.run_digest(point.yaml, run, parcel.digest if parcel else ""), traces=traces.of_run(run),
-                       parcel=parcel, **options)] = point.cost
+            digest = manifest.run_digest(point.yaml, run, parcel.digest if parcel else "", cores > 0)
+            costs[Task(point.number, run, str(folder / "scenario.yaml"), str(folder / f"run{run}"), digest,
+                       traces=traces.of_run(run), parcel=parcel, cores=cores, **options)] = point.cost
     return Plan(out, points, repetitions, costs, scenario_yaml)
 
 
@@ -167,6 +178,13 @@ def execute(plan: Plan, jobs: int | None = None, executor: Any = None, progress:
             the output folder cannot be written, or holds files of others in the place of results;
             ExecutorError before anything changes there
     """
+    if cores := max((task.cores for task in plan.tasks), default=0):
+        jobs = jobs or max(executors.default_jobs() // cores, 1)
+        if executor == executors.MPI:  # all ranks share each run
+            executors.count_ranks()
+            plan = replace_fields(plan, costs={replace_fields(task, has_ranks=True): cost
+                                               for task, cost in plan.costs.items()})
+            executor, jobs = None, 1
     with executors.opened(executor, jobs) as (executor, jobs), locked(plan.out):
         make_runs(plan, begin(plan, replace), jobs, executor, progress)
         try:
@@ -204,7 +222,7 @@ def prepare(plan: Plan, changed: folders.Pairs | None = None) -> list[Task]:
     texts = {point.number: point.yaml for point in plan.points}
     others = {task for task in missing
               if folders.has_run(Path(task.folder), texts[task.point], task.run, task.traces, changed or {},
-                                 task.parcel.digest if task.parcel else "")}
+                                 task.parcel.digest if task.parcel else "", task.cores > 0)}
     if not others or plan.keep:
         return [task for task in missing if task not in others]
     _name_others(plan, len(others), changed)
@@ -352,7 +370,8 @@ def sweep(scenario: ScenarioLike, axes: Mapping[str, Iterable[Any]] | None = Non
           out: str | os.PathLike[str] | None = None,
           pcap: bool | str | Iterable[str] = False, netanim: bool = False,
           messages: bool = False, export_blocks: bool = False, replace: bool = False,
-          keep: bool = False, *, devices: Mapping[str, Any] | None = None, progress: bool = False) -> Result:
+          keep: bool = False, *, devices: Mapping[str, Any] | None = None, progress: bool = False,
+          cores: int | None = None) -> Result:
     """Runs a scenario at every combination of values, and returns the merged tables.
 
         study = il.sweep("scenarios/telemetry.yaml", {"network.link.loss": [0, 0.01, 0.05]}, repetitions=5)
@@ -375,15 +394,19 @@ def sweep(scenario: ScenarioLike, axes: Mapping[str, Iterable[Any]] | None = Non
         keep: Whether finished runs that another build of the program made are kept. Otherwise they are made anew,
             with a warning.
         progress: Whether to show how far the sweep is, as the command does; also in a notebook.
+        cores: Processor cores for each run. Its sites, or its bridged brokers, then simulate side by side. The
+            results are the same for any number.
 
     Raises:
-        ScenarioError: The scenario is wrong at some point. Nothing has run.
+        ScenarioError: The scenario is wrong at some point, or cannot be cut for `cores`. Nothing has run.
         FileExistsError: `out` has other results.
         SweepError: Runs have failed. It shows the traceback if your own code has ended one.
     """
     from .result import Result
     from .scenario import Scenario
 
+    if cores is not None and cores < 1:
+        raise ValueError(f"cores: expected a whole number from 1, got '{cores}'")
     scenario = Scenario.of(scenario, devices)
     if axes is not None:
         scenario.set("sweep", {**{key: list(values) for key, values in axes.items()},
@@ -393,8 +416,8 @@ def sweep(scenario: ScenarioLike, axes: Mapping[str, Iterable[Any]] | None = Non
     temporary = tempfile.TemporaryDirectory(prefix="iot-ledger-") if out is None else None
     folder = Path(temporary.name if temporary else out or "")
     traces = Traces.chosen(pcap, netanim, messages, export_blocks)
-    execute(make_plan(scenario.core, folder, traces=traces, keep=keep, objects=scenario.objects), jobs, executor,
-            for_caller() if progress else None, replace)
+    execute(make_plan(scenario.core, folder, traces=traces, keep=keep, objects=scenario.objects, cores=cores or 0),
+            jobs, executor, for_caller() if progress else None, replace)
     result = Result(folder)
     result.temporary_folder = temporary
     return result

@@ -10,7 +10,6 @@ into the task's folder. What goes wrong is said on standard error, with exit cod
 
 from __future__ import annotations
 
-import ctypes
 import importlib
 import json
 import os
@@ -24,9 +23,8 @@ from functools import partial
 from pathlib import Path
 from typing import Any, Callable, Mapping
 
-from . import manifest
+from . import interrupts, manifest
 
-PR_SET_PDEATHSIG = 1  # linux/prctl.h
 REPORT_SECONDS = 0.5  # between two reports to the sweep
 
 RunPoint = Callable[[str, int, str, Mapping[str, Any]], Mapping[str, Any]]
@@ -48,7 +46,7 @@ def find(reference: str) -> RunPoint:
 
 def execute(task: Mapping[str, Any]) -> None:
     """Runs one task: `scenario` (file), `run`, `out` (folder), `digest`, `runPoint`, `traces`,
-    `warnings`, `written`, and `parcel` if it has parts in Python."""
+    `warnings`, `written`, `parcel` if it has parts in Python, and `cores` and `rank` if it is cut."""
     began = manifest.clocks()
     parcel = task.get("parcel")
     run = partial(find("iotledger.worker_parts:run_point"), parcel=parcel) if parcel else find(task["runPoint"])
@@ -56,19 +54,29 @@ def execute(task: Mapping[str, Any]) -> None:
         most = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
         resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
     text = Path(task["scenario"]).read_text(encoding="utf-8")
-    if manifest.run_digest(text, task["run"], parcel["digest"] if parcel else "") != task["digest"]:
+    cores = task.get("cores", 0)
+    if manifest.run_digest(text, task["run"], parcel["digest"] if parcel else "", cores > 0) != task["digest"]:
         raise RuntimeError(f"{platform.node()}: expected the build of iot-ledger that began the sweep, got another")
-    statistics = run(task["scenario"], task["run"], task["out"], task["traces"])
+    statistics = _run_cut(task) if cores else run(task["scenario"], task["run"], task["out"], task["traces"])
+    if statistics is None:
+        return  # the first rank writes the manifest
     facts = manifest.of_run(text, task["run"], statistics, began, task["digest"], task["traces"],
                             task["warnings"], task["written"])
     manifest.write(task["out"], facts, manifest.files_in(task["out"]))
+
+
+def _run_cut(task: Mapping[str, Any]) -> Mapping[str, Any] | None:
+    from . import partitions
+
+    return partitions.run(task["scenario"], task["run"], Path(task["out"]), task["cores"],
+                          partitions.Ranks.over_pipe(*task["rank"]) if task["rank"] else partitions.Ranks())
 
 
 def _report(mark: Path) -> None:
     """Says in the run's mark how much time it has simulated, and ends this process when its sweep has ended:
     the mark's folder is gone then."""
     while True:
-        core = sys.modules.get("iotledger._core")
+        core = sys.modules.get("iotledger.partitions") or sys.modules.get("iotledger._core")
         simulated = getattr(core, "simulated_seconds", float)()
         try:
             mark.write_text(f"{simulated:.9g}", encoding="utf-8")
@@ -82,10 +90,7 @@ def _report(mark: Path) -> None:
 def main() -> int:
     """Entry point."""
     signal.signal(signal.SIGINT, signal.SIG_DFL)  # a run in C++ code could not stop otherwise
-    try:
-        ctypes.CDLL(None).prctl(PR_SET_PDEATHSIG, signal.SIGKILL)  # no orphan if the parent dies
-    except (AttributeError, OSError):
-        pass  # not Linux
+    interrupts.end_with_parent()
     request = sys.stdin.read()  # to its end, which comes early if the parent dies
     if os.getppid() != int(sys.argv[1]):
         return 1  # the parent died before it could be watched

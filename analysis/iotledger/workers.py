@@ -14,6 +14,7 @@ itself when that folder is gone.
 from __future__ import annotations
 
 import base64
+import contextlib
 import glob
 import json
 import os
@@ -24,9 +25,11 @@ import subprocess
 import sys
 import time
 from dataclasses import asdict, dataclass, field
+from functools import partial
 from pathlib import Path
 from typing import Iterable
 
+from .partition_ranks import run_on_all
 from .traces import Traces
 
 STDERR_LINES = 3  # last lines of a failed run's standard error that are shown
@@ -80,6 +83,8 @@ class Task:
     directory: str = field(default_factory=os.getcwd)  # from which files are named
     environment: tuple[tuple[str, str], ...] = field(default_factory=_carried)
     parcel: Parcel | None = None  # none without parts in Python
+    cores: int = 0  # how many of its partitions simulate at a time; 0: it is not cut
+    has_ranks: bool = False  # its partitions go to all processes of the MPI job
 
     @property
     def log(self) -> Path:
@@ -115,7 +120,8 @@ def run_in_process(task: Task) -> Outcome:
         task.mark.touch()
         shutil.rmtree(part, ignore_errors=True)
         part.mkdir()
-        code = _run_worker(task, part)
+        task.log.write_bytes(b"")
+        code = run_on_all(partial(_start_worker, task, part)) if task.has_ranks else _start_worker(task, part).wait()
         if code == 0:
             shutil.rmtree(folder, ignore_errors=True)
             os.replace(part, folder)
@@ -134,23 +140,25 @@ def run_in_process(task: Task) -> Outcome:
     return Outcome(task, time.monotonic() - began, error, traceback)
 
 
-def _run_worker(task: Task, part: Path) -> int:
-    """@return the exit code, or minus the signal that ended the process."""
+def _start_worker(task: Task, part: Path, rank: tuple[int, int, int] | None = None) -> subprocess.Popen[bytes]:
+    """Starts a run's process. @param rank of an MPI job: its number, how many there are, and a pipe to the others"""
     request = {"scenario": task.scenario, "run": task.run, "out": str(part), "mark": str(task.mark),
                "digest": task.digest, "runPoint": task.run_point, "traces": task.traces.arguments(),
-               "warnings": list(task.warnings), "written": task.written}
+               "warnings": list(task.warnings), "written": task.written, "cores": task.cores, "rank": rank}
     if task.parcel:
         request["parcel"] = {**asdict(task.parcel), "pickled": base64.b64encode(task.parcel.pickled).decode()}
     package = str(Path(__file__).resolve().parents[1])
     paths = [package, os.environ.get("PYTHONPATH", "")]
     environment = {"PYTHONHASHSEED": "0",  # so that a set of texts has the same order in each run
                    **tuned_environment(), **dict(task.environment), "PYTHONPATH": os.pathsep.join(filter(None, paths))}
-    with open(task.log, "wb") as log:
+    with open(task.log, "ab") as log:
         process = subprocess.Popen(
             [sys.executable, "-P", "-m", "iotledger.worker", str(os.getpid())], env=environment,
-            cwd=task.directory, stdin=subprocess.PIPE, stdout=log, stderr=log)
-        process.communicate(json.dumps(request).encode())
-    return process.returncode
+            cwd=task.directory, stdin=subprocess.PIPE, stdout=log, stderr=log, pass_fds=rank[2:] if rank else ())
+    assert process.stdin
+    with contextlib.suppress(BrokenPipeError), process.stdin as pipe:  # its exit code says why
+        pipe.write(json.dumps(request).encode())
+    return process
 
 
 def _failure(code: int, log: Path) -> str:

@@ -22,12 +22,12 @@ namespace
 const std::string BROKER = "broker";
 constexpr uint16_t SECURE_MQTT_PORT = 8883; // IANA: secure-mqtt
 
-std::pair<Ptr<Node>, Machine>
-MakeNode(const std::string& name, HostHelper& hosts)
+Ptr<Node>
+MakeNode(const std::string& name)
 {
     auto node = CreateObject<Node>();
     Names::Add(name, node);
-    return {node, hosts.Place(name)};
+    return node;
 }
 
 /// Has a broker or client pay for reading from and writing to sockets.
@@ -40,6 +40,12 @@ SetCosts(Program& program, Ptr<Crypto> crypto)
 }
 
 } // namespace
+
+bool
+MqttNetwork::Environment::IsHere() const
+{
+    return strand != nullptr;
+}
 
 MqttNetwork::MqttNetwork()
 {
@@ -91,10 +97,22 @@ MqttNetwork::SetJitterStreams(int64_t first)
     m_jitterStreams = first;
 }
 
+void
+MqttNetwork::SetFilter(NodeFilter isHere)
+{
+    m_isHere = std::move(isHere);
+}
+
 MqttNetwork::Environment
 MqttNetwork::Place(const std::string& name, HostHelper& hosts, Ptr<Transport> transport)
 {
-    const auto [node, machine] = MakeNode(name, hosts);
+    const auto node = MakeNode(name);
+    if (const uint32_t broker = GetNextBroker(); m_isHere && !m_isHere(node->GetId(), name, broker))
+    {
+        ++m_clients;
+        return {node, name, {}, nullptr, nullptr, nullptr, broker};
+    }
+    const auto machine = hosts.Place(name);
     return Join(node, name, machine, CreateObject<Strand>(machine.host), transport);
 }
 
@@ -106,8 +124,8 @@ MqttNetwork::Join(Ptr<Node> node,
                   Ptr<Transport> transport)
 {
     NS_ABORT_MSG_IF(m_brokers.empty(), "MqttNetwork: the broker is to be placed before " << name);
-    const auto bridged = static_cast<uint32_t>(m_brokers.size()) - 1;
-    const uint32_t broker = bridged == 0 ? 0 : 1 + m_clients++ % bridged;
+    const uint32_t broker = GetNextBroker();
+    ++m_clients;
     const auto& server = m_brokers[broker].environment.name;
     return Secure({node, name, machine, nullptr, strand, transport, broker}, server);
 }
@@ -118,7 +136,13 @@ MqttNetwork::PlaceBroker(HostHelper& hosts, Ptr<Transport> transport, uint32_t b
     for (uint32_t number = 0; number <= bridged; ++number)
     {
         const auto name = number == 0 ? BROKER : BROKER + std::to_string(number);
-        const auto [node, machine] = MakeNode(name, hosts);
+        const auto node = MakeNode(name);
+        if (m_isHere && !m_isHere(node->GetId(), name, number))
+        {
+            m_brokers.emplace_back().environment = {node, name, {}, nullptr, nullptr, nullptr};
+            continue;
+        }
+        const auto machine = hosts.Place(name);
         const auto strand = CreateObject<Strand>(machine.host);
         const Environment plain{node, name, machine, nullptr, strand, transport};
         Broker broker;
@@ -145,14 +169,19 @@ MqttNetwork::InstallBroker(Ptr<const NetworkTopology> topology)
     for (auto& broker : m_brokers)
     {
         const auto& environment = broker.environment;
-        broker.program = m_brokerFactory.Create<MqttBroker>();
+        const auto program = m_brokerFactory.Create<MqttBroker>();
+        UintegerValue port;
+        program->GetAttribute("Port", port);
+        broker.remote = topology->GetSocketAddress(environment.node, port.Get());
+        if (!environment.IsHere())
+        {
+            continue;
+        }
+        broker.program = program;
         broker.program->SetTransport(environment.transport);
         broker.program->SetStrand(environment.strand);
         SetCosts(*broker.program, environment.crypto);
         environment.node->AddApplication(broker.program);
-        UintegerValue port;
-        broker.program->GetAttribute("Port", port);
-        broker.remote = topology->GetSocketAddress(environment.node, port.Get());
         if (broker.program != GetBroker())
         {
             broker.toFirst = Bridge(broker);
@@ -206,6 +235,12 @@ uint64_t
 MqttNetwork::GetExtensionMemory() const
 {
     return m_extensionMemory ? m_extensionMemory() : 0;
+}
+
+uint32_t
+MqttNetwork::GetNextBroker() const
+{
+    return m_brokers.size() < 2 ? 0 : 1 + m_clients % (m_brokers.size() - 1);
 }
 
 /// @return @p environment with cryptography and, if the network has it, TLS over its transport.

@@ -58,6 +58,9 @@ class MqttNetwork
         Ptr<Strand> strand;
         Ptr<Transport> transport;
         uint32_t broker{0}; //!< which of GetBrokers it connects to
+
+        /// @return false if another partition simulates it: then it has only node, name and broker.
+        bool IsHere() const;
     };
 
     struct Broker
@@ -87,6 +90,12 @@ class MqttNetwork
     /// Has the clients that are added from now on draw their ReconnectJitter from the random stream
     /// @p first plus the id of their node.
     void SetJitterStreams(int64_t first);
+
+    /// @param broker which one the node is or connects to @return whether this process simulates it
+    using NodeFilter = std::function<bool(uint32_t node, const std::string& name, uint32_t broker)>;
+
+    /// Has only some of the nodes that are placed from now on get machines and programs.
+    void SetFilter(NodeFilter isHere);
 
     /// Makes a node, named @p name in ns3::Names.
     Environment Place(const std::string& name, HostHelper& hosts, Ptr<Transport> transport);
@@ -121,6 +130,7 @@ class MqttNetwork
     uint64_t GetExtensionMemory() const; //!< [B]
 
   private:
+    uint32_t GetNextBroker() const; //!< @return that of the next client
     Environment Secure(Environment environment, const std::string& server) const;
     void SetUp(Ptr<MqttClient> client,
                const Environment& environment,
@@ -133,6 +143,7 @@ class MqttNetwork
     std::optional<ObjectFactory> m_backlogFactory;
     int64_t m_jitterStreams{0}; //!< the first
     Ptr<TlsProvisioning> m_tls;
+    NodeFilter m_isHere; //!< null: all are
     std::vector<Broker> m_brokers;
     uint32_t m_clients{0}; //!< how many there are so far
     std::function<uint64_t()> m_extensionMemory;

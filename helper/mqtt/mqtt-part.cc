@@ -10,6 +10,7 @@
 #include "ns3/handshake-recorder.h"
 #include "ns3/mqtt-broker-profile.h"
 #include "ns3/mqtt-network.h"
+#include "ns3/partition.h"
 #include "ns3/scenario-point.h"
 #include "ns3/simulation.h"
 #include "ns3/string.h"
@@ -25,6 +26,7 @@ namespace
 const PartMaker MQTT_PART("mqtt", [](Simulation& simulation) { simulation.Add<MqttPart>(); });
 
 constexpr int64_t BROKER_STREAMS = 1LL << 31; //!< of the part's; the clients have those after them
+constexpr int64_t PARTITION_STREAMS = 1LL << 20; //!< of these, for the bridges and backlogs of one
 
 } // namespace
 
@@ -38,6 +40,12 @@ MqttPart::MqttPart(SharedNetwork& network)
     scenario.Configure(m_mqtt->GetClientFactory(), "mqtt");
     m_mqtt->GetBrokerFactory().Set("Mosquitto", StringValue(scenario.GetText("mqtt.mosquitto")));
     m_mqtt->GetBrokerFactory().Set("NoDelay", StringValue(scenario.GetText("mqtt.noDelay")));
+    if (const auto partition = network.partition)
+    {
+        m_mqtt->SetFilter([partition](uint32_t node, const std::string& name, uint32_t broker) {
+            return partition->Place(node, name, broker);
+        });
+    }
     if (const auto size = scenario.GetCount("mqtt.listenBacklog"); size > 0)
     {
         ObjectFactory backlog(ListenBacklog::GetTypeId().GetName());
@@ -84,11 +92,18 @@ MqttPart::Install(int64_t stream)
     {
         m_profile = std::make_shared<const MqttBrokerProfile>(MqttBrokerProfile::Read(profile));
     }
-    for (const auto& broker : m_mqtt->GetBrokers())
+    for (std::size_t number = 0; number < m_mqtt->GetBrokers().size(); ++number)
     {
+        const auto& broker = m_mqtt->GetBrokers()[number];
+        if (!broker.environment
+                 .IsHere()) // its streams are left out: all partitions make the same authority
+        {
+            stream += (number == 0 ? 1 : 2) * CreateObject<Crypto>()->AssignStreams(stream);
+            continue;
+        }
         stream += broker.environment.crypto->AssignStreams(stream);
         stream += broker.bridge.crypto ? broker.bridge.crypto->AssignStreams(stream) : 0;
-        Watch(m_events.size());
+        Watch(number);
     }
     if (const auto tls = m_mqtt->GetTls())
     {
@@ -96,6 +111,7 @@ MqttPart::Install(int64_t stream)
         tls->Certify();
         RecordHandshakes();
     }
+    stream += m_network.partition ? m_network.partition->GetOwn() * PARTITION_STREAMS : 0;
     for (const auto& broker : m_mqtt->GetBrokers())
     {
         stream += broker.toFirst ? broker.toFirst->AssignStreams(stream) : 0;

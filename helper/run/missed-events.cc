@@ -25,7 +25,10 @@ void
 MissedEvents::Start(Time limit, std::function<std::string()> getAwaited)
 {
     Simulator::Schedule(limit, [this, limit, getAwaited = std::move(getAwaited)] {
-        RecordTimeout(getAwaited(), "timeLimit", limit);
+        if (const auto awaited = getAwaited(); !awaited.empty()) // else another partition waits
+        {
+            RecordTimeout(awaited, "timeLimit", limit);
+        }
         Simulator::Stop();
     });
 }

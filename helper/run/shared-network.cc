@@ -13,6 +13,7 @@
 #include "ns3/names.h"
 #include "ns3/network-section.h"
 #include "ns3/node-list.h"
+#include "ns3/partition.h"
 #include "ns3/process.h"
 #include "ns3/scenario-point.h"
 #include "ns3/sites-topology.h"
@@ -139,12 +140,16 @@ MakeTransport(const ScenarioPoint& scenario, Ptr<FlowNetwork> flows)
 
 } // namespace
 
-SharedNetwork::SharedNetwork(const ScenarioPoint& said, uint64_t number, const RunTraces& written)
+SharedNetwork::SharedNetwork(const ScenarioPoint& said,
+                             uint64_t number,
+                             const RunTraces& written,
+                             std::optional<uint32_t> own)
     : scenario(said),
       run(number),
       traces(written),
+      partition(own ? std::make_shared<Partition>(said, *own) : nullptr),
       hosts(said.Get<NetworkSettings>().hosts),
-      links(std::make_shared<AccessLinks>(said, RADIO_STREAM)),
+      links(std::make_shared<AccessLinks>(said, RADIO_STREAM - own.value_or(0))),
       topology(MakeTopology(said)),
       flows(HasFidelity(said, "message") ? CreateObject<FlowNetwork>() : nullptr),
       transport(MakeTransport(said, flows)),

@@ -21,6 +21,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -30,6 +31,7 @@ namespace iotledger
 {
 
 class AccessLinks;
+class Partition;
 class ScenarioPoint;
 
 /// Where a node stands in a picture of the network, from top to bottom. @ingroup iot-ledger
@@ -53,7 +55,11 @@ struct NetworkNode
 struct SharedNetwork
 {
     /// @param scenario must outlive this @param run number of the run
-    SharedNetwork(const ScenarioPoint& scenario, uint64_t run, const RunTraces& traces);
+    /// @param own the partition that this process simulates; nothing: the run is not cut
+    SharedNetwork(const ScenarioPoint& scenario,
+                  uint64_t run,
+                  const RunTraces& traces,
+                  std::optional<uint32_t> own = {});
 
     /// Has a fault begin now. FaultSchedule::Open was called.
     /// @param type crash, restart or link-down @param node a name or a glob, as in `faults:`
@@ -63,6 +69,7 @@ struct SharedNetwork
     const ScenarioPoint& scenario;
     uint64_t run;
     RunTraces traces;
+    std::shared_ptr<Partition> partition; //!< null: this process simulates all nodes
     HostHelper hosts;
     std::shared_ptr<AccessLinks> links;
     Ptr<NetworkTopology> topology;

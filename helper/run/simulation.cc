@@ -8,9 +8,11 @@
 
 #include "ns3/access-links.h"
 #include "ns3/application.h"
+#include "ns3/flow-transport.h"
 #include "ns3/global-value.h"
 #include "ns3/map-scheduler.h"
 #include "ns3/names.h"
+#include "ns3/partition.h"
 #include "ns3/priority-queue-scheduler.h"
 #include "ns3/scenario-point.h"
 #include "ns3/simulated-clock.h"
@@ -70,8 +72,11 @@ Simulation::World::End()
     Names::Clear();
 }
 
-Simulation::Simulation(const ScenarioPoint& scenario, uint64_t run, const RunTraces& traces)
-    : m_network(scenario, run, traces)
+Simulation::Simulation(const ScenarioPoint& scenario,
+                       uint64_t run,
+                       const RunTraces& traces,
+                       std::optional<uint32_t> partition)
+    : m_network(scenario, run, traces, partition)
 {
 }
 
@@ -200,7 +205,12 @@ Simulation::Connect()
         (node.hasTrunk ? servers : endNodes).Add(node.node);
     }
     m_network.topology->Build(servers, endNodes);
-    m_network.topology->AssignStreams(LINK_STREAMS);
+    const auto& partition = m_network.partition;
+    m_network.topology->AssignStreams(LINK_STREAMS + (partition ? partition->GetOwn() : 0));
+    if (partition)
+    {
+        partition->Connect(DynamicCast<FlowTransport>(m_network.transport));
+    }
 }
 
 /// Has what machines use beside the simulated programs counted, in rows of their own.
@@ -227,7 +237,7 @@ Simulation::WatchMachines()
 void
 Simulation::StopIfDone() const
 {
-    if (GetAwaited().empty())
+    if (!m_network.partition && GetAwaited().empty())
     {
         Simulator::Stop();
     }

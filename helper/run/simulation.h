@@ -13,6 +13,7 @@
 #include "ns3/simulation-part.h"
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -31,7 +32,12 @@ namespace iotledger
 class Simulation
 {
   public:
-    Simulation(const ScenarioPoint& scenario, uint64_t run, const RunTraces& traces);
+    /// @param partition the only one to simulate, if the run is cut. Then Advance goes on when
+    /// nothing is awaited here, as the others may await something
+    Simulation(const ScenarioPoint& scenario,
+               uint64_t run,
+               const RunTraces& traces,
+               std::optional<uint32_t> partition = {});
     ~Simulation();
 
     /// Adds a part of the section whose turn it is. Its constructor gets the network and @p
@@ -86,6 +92,7 @@ class Simulation
     RunStatistics Finish();
 
     SharedNetwork& GetNetwork();
+    std::string GetAwaited() const; //!< @return in words, what all parts wait for
 
     /// Shows all applications of the nodes, and the other programs of the parts.
     void Visit(const SimulationPart::Visitor& visitor) const;
@@ -109,8 +116,8 @@ class Simulation
 
     void Connect();
     void WatchMachines();
-    void StopIfDone() const;        //!< stops the simulator if no part waits for anything
-    std::string GetAwaited() const; //!< @return in words, what all parts wait for
+    void StopIfDone() const; //!< stops the simulator if no part waits for anything
+
     std::vector<NodeRow> GetRows() const;
     void PauseAfter(Time delay);
 

@@ -54,7 +54,10 @@ TelemetryRecorder::WatchBrokers(const MqttNetwork& mqtt)
     });
     for (const auto& broker : mqtt.GetBrokers())
     {
-        handlers.Connect(broker.program);
+        if (broker.program)
+        {
+            handlers.Connect(broker.program);
+        }
     }
 }
 
@@ -103,6 +106,21 @@ TelemetryRecorder::AddPublisher(const std::string& name, Ptr<const TelemetryPubl
 }
 
 void
+TelemetryRecorder::AddPublisherElsewhere(const std::string& name,
+                                         const std::string& topic,
+                                         uint32_t partition)
+{
+    m_senders.push_back({name, topic, 0, 0});
+    m_senders.back().partition = partition;
+}
+
+void
+TelemetryRecorder::SetForwarder(Forwarder forward)
+{
+    m_forward = std::move(forward);
+}
+
+void
 TelemetryRecorder::GiveUpReceiver(std::size_t receiver)
 {
     if (--m_receivers[receiver].members == 0)
@@ -110,7 +128,10 @@ TelemetryRecorder::GiveUpReceiver(std::size_t receiver)
         for (auto& sender : m_senders)
         {
             const auto& all = sender.receivers;
-            sender.awaited -= std::binary_search(all.begin(), all.end(), receiver) ? 1 : 0;
+            if (sender.awaited > 0 && std::binary_search(all.begin(), all.end(), receiver))
+            {
+                --sender.awaited;
+            }
         }
     }
     for (const std::size_t share : m_receivers[receiver].shares)
@@ -148,22 +169,10 @@ TelemetryRecorder::HandleArrived(const std::string& client,
                                  const Time& arrived)
 {
     const auto id = TelemetryId::FromPayload(publish.payload);
-    if (!id || id->publisher >= m_senders.size())
+    // Else it is from a bridge, or from another program.
+    if (id && id->publisher < m_senders.size() && client == m_senders[id->publisher].name)
     {
-        return;
-    }
-    auto& sender = m_senders[id->publisher];
-    if (client != sender.name || id->message >= sender.sent.size())
-    {
-        return; // it is from a bridge, or from another program
-    }
-    const std::size_t rows = sender.receivers.size();
-    for (std::size_t row = id->message * rows; row < (id->message + 1) * rows; ++row)
-    {
-        if (sender.passages[row].arrived.IsStrictlyNegative())
-        {
-            sender.passages[row].arrived = arrived;
-        }
+        Add({Sighting::ARRIVED, *id, 0, arrived.GetTimeStep()});
     }
 }
 
@@ -172,36 +181,74 @@ TelemetryRecorder::HandleLeft(const std::string& client, const MqttPublish& publ
 {
     const auto node = m_nodes.find(client);
     const auto id = TelemetryId::FromPayload(publish.payload);
-    if (node == m_nodes.end() || !id || id->publisher >= m_senders.size() ||
-        m_senders[id->publisher].topic != publish.topic)
+    if (node != m_nodes.end() && id && id->publisher < m_senders.size() &&
+        m_senders[id->publisher].topic == publish.topic)
     {
-        return;
+        Add({Sighting::LEFT,
+             *id,
+             static_cast<uint32_t>(node->second),
+             Simulator::Now().GetTimeStep()});
     }
-    auto& sender = m_senders[id->publisher];
-    const auto note = [&](std::size_t receiver) {
-        const auto row = sender.FindRow(id->message, receiver);
-        if (row && sender.received[*row].IsNegative())
-        {
-            sender.passages[*row].left = Simulator::Now();
-        }
-    };
-    note(node->second);
-    const auto& shares = m_receivers[node->second].shares;
-    std::for_each(shares.begin(), shares.end(), note);
 }
 
 bool
 TelemetryRecorder::HandleReceived(std::size_t receiver, const SharedBytes& payload)
 {
     const auto id = TelemetryId::FromPayload(payload);
-    if (!id || id->publisher >= m_senders.size())
+    return id && id->publisher < m_senders.size() &&
+           Add({Sighting::RECEIVED,
+                *id,
+                static_cast<uint32_t>(receiver),
+                Simulator::Now().GetTimeStep()});
+}
+
+bool
+TelemetryRecorder::Add(const Sighting& sighting)
+{
+    const auto& sender = m_senders[sighting.id.publisher];
+    if (sender.partition)
+    {
+        m_forward(*sender.partition, sighting);
+        return false;
+    }
+    const auto take = [&](std::size_t receiver) { return Take(sighting, receiver); };
+    if (sighting.place == Sighting::ARRIVED)
+    {
+        return std::any_of(sender.receivers.begin(), sender.receivers.end(), take);
+    }
+    const auto& shares = m_receivers[sighting.receiver].shares;
+    return take(sighting.receiver) || std::any_of(shares.begin(), shares.end(), take);
+}
+
+bool
+TelemetryRecorder::Take(const Sighting& sighting, std::size_t receiver)
+{
+    auto& sender = m_senders[sighting.id.publisher];
+    const auto row = sender.FindRow(sighting.id.message, receiver);
+    if (!row)
     {
         return false;
     }
-    const auto& shares = m_receivers[receiver].shares;
-    return Take(*id, receiver) || std::any_of(shares.begin(), shares.end(), [&](std::size_t share) {
-               return Take(*id, share);
-           });
+    // A sighting of another partition comes a window late: perhaps after a later one of this.
+    const Time time = TimeStep(sighting.time);
+    auto& [arrived, left] = sender.passages[*row];
+    Time& received = sender.received[*row];
+    const bool isAwaited = received.IsNegative();
+    if (sighting.place == Sighting::ARRIVED)
+    {
+        arrived = arrived.IsStrictlyNegative() ? time : arrived;
+    }
+    else if (sighting.place == Sighting::LEFT)
+    {
+        left = isAwaited || time < received ? std::max(left, time) : left;
+    }
+    else
+    {
+        received = isAwaited ? time : std::min(received, time);
+        m_awaited -= isAwaited ? 1 : 0;
+        return isAwaited;
+    }
+    return false;
 }
 
 std::optional<std::size_t>
@@ -213,20 +260,6 @@ TelemetryRecorder::Sender::FindRow(uint32_t message, std::size_t receiver) const
         return std::nullopt;
     }
     return message * receivers.size() + (place - receivers.begin());
-}
-
-bool
-TelemetryRecorder::Take(TelemetryId id, std::size_t receiver)
-{
-    auto& sender = m_senders[id.publisher];
-    const auto row = sender.FindRow(id.message, receiver);
-    if (!row || !sender.received[*row].IsNegative())
-    {
-        return false;
-    }
-    sender.received[*row] = Simulator::Now();
-    --m_awaited;
-    return true;
 }
 
 uint64_t

@@ -12,6 +12,7 @@
 #include "ns3/telemetry-publisher.h"
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -68,10 +69,29 @@ class TelemetryRecorder
         std::vector<Time> sent{};             //!< by message
         std::vector<Time> received{};         //!< by message and receiver; negative: not yet
         std::vector<Passage> passages{};      //!< likewise
+        std::optional<uint32_t> partition{};  //!< that has its rows, if that is another one
 
         /// @return the index in `received`; nothing if there is no such message or receiver.
         std::optional<std::size_t> FindRow(uint32_t message, std::size_t receiver) const;
     };
+
+    /// A message at one of the places that telemetry.csv has times of.
+    struct Sighting
+    {
+        enum Place : uint32_t
+        {
+            ARRIVED, //!< at the publisher's broker
+            LEFT,    //!< a broker, for the receiver
+            RECEIVED,
+        };
+
+        Place place;
+        TelemetryId id;
+        uint32_t receiver; //!< its number
+        int64_t time;      //!< in steps of Time
+    };
+
+    using Forwarder = std::function<void(uint32_t partition, const Sighting& sighting)>;
 
     explicit TelemetryRecorder(uint64_t run);
 
@@ -84,6 +104,16 @@ class TelemetryRecorder
 
     /// @param name of the node @param publisher has the next number, from 0
     void AddPublisher(const std::string& name, Ptr<const TelemetryPublisher> publisher);
+
+    /// Adds the next publisher, whose rows another partition has. Its sightings go to the
+    /// forwarder.
+    void AddPublisherElsewhere(const std::string& name,
+                               const std::string& topic,
+                               uint32_t partition);
+    void SetForwarder(Forwarder forward);
+
+    /// @return whether it is the receipt of a message that was awaited here.
+    bool Add(const Sighting& sighting);
 
     // These await nothing of a node that cannot connect. Call them before HandlePublished.
     void GiveUpReceiver(std::size_t receiver); //!< @param receiver its number
@@ -104,8 +134,8 @@ class TelemetryRecorder
     const std::vector<Receiver>& GetReceivers() const; //!< by number
 
   private:
-    /// @return whether @p receiver awaited the message.
-    bool Take(TelemetryId id, std::size_t receiver);
+    /// Enters a sighting in the row of one receiver. @return as Add does
+    bool Take(const Sighting& sighting, std::size_t receiver);
 
     void HandleArrived(const std::string& client, const MqttPublish& publish, const Time& arrived);
     void HandleLeft(const std::string& client, const MqttPublish& publish);
@@ -116,6 +146,7 @@ class TelemetryRecorder
     std::unordered_map<std::string, std::size_t> m_nodes; //!< numbers of receivers, by name
     std::vector<Sender> m_senders;
     uint64_t m_awaited{0};
+    Forwarder m_forward;
 };
 
 } // namespace iotledger

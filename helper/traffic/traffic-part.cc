@@ -9,6 +9,7 @@
 #include "ns3/boolean.h"
 #include "ns3/counted.h"
 #include "ns3/mqtt-part.h"
+#include "ns3/partition.h"
 #include "ns3/scenario-point.h"
 #include "ns3/simulation.h"
 #include "ns3/simulator.h"
@@ -72,15 +73,40 @@ TrafficPart::Install(int64_t stream)
     {
         m_outages.emplace(m_recorder, *m_mqtt, m_network.faults);
     }
+    // Nodes of other partitions leave their streams out, so that all draw what they would in one.
+    int64_t ofCrypto = 0;
+    int64_t ofSchedule = 0;
+    if (m_network.partition)
+    {
+        m_mail.emplace(
+            m_network.partition->GetMail(),
+            m_recorder,
+            [this] { StartPublishing(); },
+            [this] { HandleReceived(); });
+        ofCrypto = CreateObject<Crypto>()->AssignStreams(stream);
+        ofSchedule = CreateObject<ArrivalSchedule>()->AssignStreams(stream);
+    }
     ForEach(m_subscriberEnvironments,
             traffic.subscribers,
             [&](const auto& environment, const auto& group) {
+                if (!environment.IsHere())
+                {
+                    stream += ofCrypto;
+                    m_recorder.AddReceiver({environment.name, group.topics, group.qos});
+                    return;
+                }
                 stream += environment.crypto->AssignStreams(stream);
                 InstallSubscriber(environment, group);
             });
     ForEach(m_publisherEnvironments,
             traffic.publishers,
             [&](const auto& environment, const auto& group) {
+                if (!environment.IsHere())
+                {
+                    stream += ofCrypto + ofSchedule;
+                    AddPublisherElsewhere(environment, group);
+                    return;
+                }
                 stream += environment.crypto->AssignStreams(stream);
                 stream += InstallPublisher(environment, group, stream);
             });
@@ -90,6 +116,10 @@ void
 TrafficPart::Start(std::function<void()> ended)
 {
     m_ended = std::move(ended);
+    if (m_mail && m_absent.empty())
+    {
+        EndConnecting();
+    }
     Simulator::Schedule(m_network.scenario.GetTime("traffic.startSpread"), [this] {
         if (m_phase != Phase::OVER)
         {
@@ -109,6 +139,8 @@ TrafficPart::GetAwaited() const
         return m_absent.begin()->first +
                (others > 0 ? " and " + std::to_string(others) + " more" : "") + " to connect";
     }
+    case Phase::WAITING:
+        return "the nodes of other partitions to connect";
     case Phase::PUBLISHING:
         return "telemetry to be published";
     case Phase::DELIVERING:
@@ -151,7 +183,10 @@ TrafficPart::Place(const std::string& role, uint32_t count, NodeTier tier)
     {
         environments.push_back(m_mqtt->Place(name, m_network.hosts, m_network.transport));
         m_network.nodes.push_back({environments.back().node, name, tier, tier == NodeTier::SERVER});
-        m_absent[name] = {};
+        if (environments.back().IsHere())
+        {
+            m_absent[name] = {};
+        }
     }
     return environments;
 }
@@ -166,7 +201,9 @@ TrafficPart::InstallSubscriber(const Environment& environment, const SubscriberG
         filters.push_back({topic, group.qos});
     }
     const std::size_t number = m_recorder.AddReceiver({environment.name, group.topics, group.qos});
-    m_absent[environment.name].forget = [this, number] { m_recorder.GiveUpReceiver(number); };
+    m_absent[environment.name].forget = [this, number] {
+        m_mail ? m_mail->GiveUpReceiver(number) : m_recorder.GiveUpReceiver(number);
+    };
     if (m_outages)
     {
         m_outages->WatchSubscriber(environment, number);
@@ -183,11 +220,19 @@ TrafficPart::InstallSubscriber(const Environment& environment, const SubscriberG
             if ((!mayBeOthers || IsTelemetry(publish)) &&
                 m_recorder.HandleReceived(number, publish.payload))
             {
-                m_watchdog.ReportProgress();
-                EndIfDelivered();
+                HandleReceived();
             }
         },
         [this, name = environment.name](auto reason) { HandleEnd(name, reason); });
+}
+
+void
+TrafficPart::AddPublisherElsewhere(const Environment& environment, const PublisherGroup& group)
+{
+    m_startDraw->GetValue();
+    m_recorder.AddPublisherElsewhere(environment.name,
+                                     group.GetTopic(environment.name),
+                                     m_network.partition->Find(environment.node->GetId()));
 }
 
 /// @return how many random streams it took.
@@ -208,7 +253,7 @@ TrafficPart::InstallPublisher(const Environment& environment,
     client->SetCallbacks([this, name = environment.name] { HandleReady(name); },
                          nullptr,
                          [this, name = environment.name](auto reason) { HandleEnd(name, reason); });
-    const auto number = static_cast<uint32_t>(m_publishers.size());
+    const auto number = static_cast<uint32_t>(m_recorder.GetSenders().size());
     m_absent[environment.name].forget = [this, number] { m_recorder.GiveUpPublisher(number); };
     publisher->Install(client, schedule, number, group.GetTopic(environment.name));
     publisher->TraceConnectWithoutContext(
@@ -265,7 +310,7 @@ TrafficPart::HandleReady(const std::string& node)
         m_watchdog.ReportProgress();
         if (m_absent.empty())
         {
-            StartPublishing();
+            EndConnecting();
         }
     }
 }
@@ -310,12 +355,26 @@ TrafficPart::HandleStalled()
         m_network.missed.RecordTimeout(GetAwaited(),
                                        "traffic.patience",
                                        m_network.scenario.GetTime("traffic.patience"));
-        StartPublishing();
+        EndConnecting();
     }
     else if (m_phase == Phase::DELIVERING)
     {
         End();
     }
+}
+
+void
+TrafficPart::EndConnecting()
+{
+    m_phase = Phase::WAITING;
+    m_mail ? m_mail->SayReady() : StartPublishing();
+}
+
+void
+TrafficPart::HandleReceived()
+{
+    m_watchdog.ReportProgress();
+    EndIfDelivered();
 }
 
 void

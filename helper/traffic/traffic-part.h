@@ -11,6 +11,7 @@
 #include "ns3/progress-watchdog.h"
 #include "ns3/shared-network.h"
 #include "ns3/simulation-part.h"
+#include "ns3/telemetry-mail.h"
 #include "ns3/telemetry-outages.h"
 #include "ns3/telemetry-publisher.h"
 #include "ns3/telemetry-recorder.h"
@@ -54,6 +55,8 @@ class TrafficPart : public SimulationPart
     enum class Phase
     {
         CONNECTING,
+        WAITING, //!< for the nodes of other partitions
+
         PUBLISHING,
         DELIVERING, //!< what was published
         OVER,
@@ -71,6 +74,7 @@ class TrafficPart : public SimulationPart
 
     std::vector<Environment> Place(const std::string& role, uint32_t count, NodeTier tier);
     void InstallSubscriber(const Environment& environment, const SubscriberGroup& group);
+    void AddPublisherElsewhere(const Environment& environment, const PublisherGroup& group);
     int64_t InstallPublisher(const Environment& environment,
                              const PublisherGroup& group,
                              int64_t stream);
@@ -80,6 +84,8 @@ class TrafficPart : public SimulationPart
     void HandleEnd(const std::string& node, MessageChannel::CloseReason reason);
     void GiveUp(const std::string& node);
     void HandleStalled();
+    void EndConnecting();
+    void HandleReceived();
     void StartPublishing();
     void EndIfDelivered();
     void End();
@@ -92,6 +98,7 @@ class TrafficPart : public SimulationPart
     Ptr<UniformRandomVariable> m_startDraw;
     TelemetryRecorder m_recorder;
     std::optional<TelemetryOutages> m_outages; //!< only if the scenario has faults of nodes
+    std::optional<TelemetryMail> m_mail;       //!< only if the run is cut
     ProgressWatchdog m_watchdog;
     Phase m_phase{Phase::CONNECTING};
     std::map<std::string, Absent> m_absent; //!< nodes that are not ready and are waited for

@@ -63,6 +63,7 @@ FlowChannel::Open(std::shared_ptr<const FlowSettings> settings,
     m_latency = m_settings->network->GetLatency(node, peerNode, HEADERS) +
                 m_settings->network->GetLatency(peerNode, node, HEADERS);
     m_roundTrip = m_latency;
+    m_lead = m_settings->network->GetLead(peerNode);
 }
 
 void
@@ -425,8 +426,8 @@ FlowChannel::GrowFor(const Flight& flight)
     const Time train = flight.last - flight.first;
     const bool isTrain = train > shortest / 2 && train < MilliSeconds(flight.segments);
     const double share = isTrain ? (shortest / 2).GetDouble() / train.GetDouble() : 1;
-    const bool isLate =
-        flight.first - flight.sent > m_latency / 2 + LinuxCubic::GetDelayThreshold(shortest);
+    const bool isLate = flight.first + m_lead - flight.sent >
+                        m_latency / 2 + LinuxCubic::GetDelayThreshold(shortest);
     Grow(isLate ? 0 : static_cast<uint32_t>(flight.segments * share), flight.acked, used, waiting);
     m_threshold = isTrain || isLate ? m_window : m_threshold;
 }
@@ -494,7 +495,7 @@ FlowChannel::Transmit(uint32_t bytes, Messages messages, uint64_t sentOfFirst, b
                                        uint64_t{bytes} + uint64_t{segments} * HEADERS});
     const Time now = Simulator::Now();
     const bool isLost = m_other && passage.lost > 0;
-    const Time acked = passage.first + m_latency / 2;
+    const Time acked = passage.first + m_lead + m_latency / 2;
     Flight flight{now, passage.first, passage.last, passage.left, acked, segments, bytes, 0, false};
     Time arrival = passage.last;
     if (isLost)
@@ -508,7 +509,7 @@ FlowChannel::Transmit(uint32_t bytes, Messages messages, uint64_t sentOfFirst, b
     }
     if (m_other)
     {
-        m_other->TakeAnswer(flight.first);
+        m_other->TakeAnswer(now, flight.first);
     }
     const auto next = m_flights.size();
     isLost ? m_flights.push_back(flight) : Follow(flight);
@@ -612,7 +613,7 @@ FlowChannel::Bring(const Flight& flight, const Messages& messages, uint64_t sent
 void
 FlowChannel::AwaitAcknowledgements(std::size_t next)
 {
-    const Time back = m_latency / 2;
+    const Time back = m_lead + m_latency / 2;
     for (; m_other && next < m_flights.size(); ++next)
     {
         auto& flight = m_flights[next];
@@ -639,11 +640,10 @@ FlowChannel::AwaitAcknowledgements(std::size_t next)
 }
 
 void
-FlowChannel::TakeAnswer(Time arrival)
+FlowChannel::TakeAnswer(Time sent, Time arrival)
 {
-    const Time now = Simulator::Now();
     std::size_t next = 0;
-    for (; next < m_flights.size() && m_flights[next].last <= now; ++next)
+    for (; next < m_flights.size() && m_flights[next].last <= sent; ++next)
     {
         m_flights[next].acked = std::min(m_flights[next].acked, arrival);
     }
@@ -651,7 +651,7 @@ FlowChannel::TakeAnswer(Time arrival)
     {
         auto& waiting = m_flights[next - 1];
         waiting.isOdd = false;
-        if (now < waiting.last + m_settings->delAckTimeout) // its own acknowledgement is not needed
+        if (sent < waiting.last + m_settings->delAckTimeout) // it needs no acknowledgement
         {
             m_settings->network->Count(m_peerNode, m_node, -static_cast<int64_t>(HEADERS));
             AwaitAcknowledgements(next);

@@ -82,6 +82,7 @@ class FlowChannel : public MessageChannel
     void DoDispose() override;
 
   private:
+    friend class FlowBorder;
     friend class FlowTransport;
 
     enum class State
@@ -174,9 +175,9 @@ class FlowChannel : public MessageChannel
     /// that is not known, or not any more
     void AwaitAcknowledgements(std::size_t next);
 
-    /// Counts all that has reached the peer as acknowledged by the segment that the peer sends now.
-    /// @param arrival when that segment is here
-    void TakeAnswer(Time arrival);
+    /// Counts all that has reached the peer as acknowledged by a segment that the peer sends.
+    /// @param sent when it does @param arrival when that segment is here
+    void TakeAnswer(Time sent, Time arrival);
 
     /// @return when what @p flight has lost arrives after all; Time::Max(): never
     Time GetRepaired(const FlowNetwork::Passage& passage, const Flight& flight);
@@ -188,7 +189,7 @@ class FlowChannel : public MessageChannel
 
     void Hold(Held part);
     void Release();
-    void Receive(const Messages& messages);
+    virtual void Receive(const Messages& messages);
     void ReadOn(bool evenIfPaused);        //!< hands over what is unread
     void Take(const SharedBytes& message); //!< hands it over, if its framing is right
     void HandleEnd();                      //!< answers the peer's close, and ends
@@ -220,6 +221,7 @@ class FlowChannel : public MessageChannel
     uint32_t m_threshold{UINT32_MAX};     //!< of slow start [segments]
     std::unique_ptr<CubicWindow> m_cubic; //!< null: slow start has not ended yet
     Time m_latency;                       //!< of a small packet to the peer and back
+    Time m_lead;                          //!< by which a peer in another partition gets all early
     Time m_roundTrip;                     //!< until a segment is acknowledged, smoothed
     Time m_lastSent;
     Time m_lastArrival; //!< of what has been sent, at the peer

@@ -84,7 +84,7 @@ FlowNetwork::Attach(uint32_t node, uint32_t at, const LinkSpec& link, uint32_t q
     const uint32_t up = AddLink(link, UNLIMITED); // an operating system holds back its senders
     LinkSpec down = link;
     down.rate = link.downRate.value_or(link.rate);
-    m_nodes[node] = {at, up, AddLink(down, queue), true, {}};
+    m_nodes[node] = {at, up, AddLink(down, queue), true, false, {}};
     if (link.radio)
     {
         m_links[up].radio = static_cast<uint32_t>(m_radios.size());
@@ -103,6 +103,33 @@ void
 FlowNetwork::SetLinkUp(uint32_t node, bool isUp)
 {
     m_nodes.at(node).isUp = isUp;
+}
+
+void
+FlowNetwork::SetElsewhere(uint32_t node, Time lead)
+{
+    m_lead = lead;
+    m_nodes.at(node).isElsewhere = true;
+    m_links[m_nodes[node].down].delay -= lead.GetNanoSeconds();
+    m_links[m_nodes[node].up].delay += lead.GetNanoSeconds();
+}
+
+Time
+FlowNetwork::GetLead(uint32_t node) const
+{
+    return node < m_nodes.size() && m_nodes[node].isElsewhere ? m_lead : Time();
+}
+
+Time
+FlowNetwork::Occupy(uint32_t node, uint64_t bytes, Time& alone)
+{
+    Link& link = m_links[m_nodes[node].down];
+    const int64_t now = Simulator::Now().GetNanoSeconds();
+    const int64_t duration = link.GetTime(bytes);
+    const int64_t start = link.FindStart(now, duration, now);
+    link.Reserve(start, start + duration);
+    alone = std::max(alone, NanoSeconds(now)) + NanoSeconds(duration);
+    return std::max(NanoSeconds(start + duration) - alone, Time());
 }
 
 FlowNetwork::Passage
@@ -236,6 +263,13 @@ const FlowNetwork::Traffic&
 FlowNetwork::GetTraffic(uint32_t node) const
 {
     return m_nodes.at(node).traffic;
+}
+
+void
+FlowNetwork::AddTraffic(uint32_t node, const Traffic& traffic)
+{
+    m_nodes[node].traffic.sent += traffic.sent;
+    m_nodes[node].traffic.received += traffic.received;
 }
 
 ResourceLoad

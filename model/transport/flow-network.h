@@ -114,6 +114,20 @@ class FlowNetwork : public Object
         return from == to || (m_nodes[from].isUp && m_nodes[to].isUp);
     }
 
+    /// Marks a node that another partition simulates. What is sent to it arrives earlier by @p
+    /// lead,
+    /// what it sends arrives later by as much, and so a round trip stays what it was.
+    /// @param lead the same for all nodes; at most the delay of the ways that are used
+    void SetElsewhere(uint32_t node, Time lead);
+
+    Time GetLead(uint32_t node) const; //!< @return zero for a node that is simulated here
+
+    /// Has the link to a node carry what has come from another partition, whose own trains have
+    /// waited for each other already. @param alone when the link would be free with those alone; it
+    /// moves on
+    /// @return how long the other trains on the link hold this one up
+    Time Occupy(uint32_t node, uint64_t bytes, Time& alone);
+
     /// Sends a train now. The nodes' traffic counts it.
     Passage Send(uint32_t from, uint32_t to, const Train& train);
 
@@ -129,6 +143,7 @@ class FlowNetwork : public Object
     void Count(uint32_t from, uint32_t to, int64_t bytes, Time wait = Time());
 
     const Traffic& GetTraffic(uint32_t node) const;
+    void AddTraffic(uint32_t node, const Traffic& traffic); //!< that another partition has counted
 
     /// @param direction 2n for the n-th link that Join or Attach has made, from 0; 2n + 1 for its
     /// way back
@@ -170,6 +185,7 @@ class FlowNetwork : public Object
         uint32_t up{0};   //!< its link to the switch; 0: it has none
         uint32_t down{0}; //!< and from there
         bool isUp{true};
+        bool isElsewhere{false};
         Traffic traffic;
     };
 
@@ -191,6 +207,7 @@ class FlowNetwork : public Object
     std::vector<Node> m_nodes;       //!< by the number of the ns-3 node
     std::vector<uint32_t> m_uplinks; //!< switch to which a switch sends the rest; itself: none
     std::unordered_map<uint64_t, uint32_t> m_trunks; //!< links by the switches that they join
+    Time m_lead;
     Ptr<UniformRandomVariable> m_random;
     std::vector<Ptr<Radio>> m_radios{nullptr};
 };

@@ -163,6 +163,11 @@ FlowTransport::Answer(Ptr<FlowChannel> client, uint16_t port, uint32_t attempt, 
     auto& network = *m_settings->network;
     const uint32_t from = client->m_node;
     const uint32_t to = client->m_peerNode;
+    if (!network.GetLead(to).IsZero())
+    {
+        m_askElsewhere(client, port, attempt);
+        return;
+    }
     const auto found = m_listeners.find({to, port});
     if (found == m_listeners.end())
     {

@@ -52,6 +52,8 @@ class FlowTransport : public Transport
     void DoDispose() override;
 
   private:
+    friend class FlowBorder;
+
     struct Listener
     {
         std::shared_ptr<const MessageFraming> framing;
@@ -68,6 +70,8 @@ class FlowTransport : public Transport
 
     std::shared_ptr<const FlowSettings> m_settings;
     std::map<ListenerKey, std::shared_ptr<Listener>> m_listeners;
+    /// Takes the place of Answer for a server in another partition.
+    std::function<void(Ptr<FlowChannel> client, uint16_t port, uint32_t attempt)> m_askElsewhere;
     uint16_t m_nextPort{49152}; //!< of a client (RFC 6335, section 6)
 };
 

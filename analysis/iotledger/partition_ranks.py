@@ -1,0 +1,57 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""One run on all processes of an MPI job.
+
+Each rank starts a worker for its partitions, as for any run, and carries what that exchanges. So a crash stays with
+the run, and no process that uses MPI forks.
+"""
+
+from __future__ import annotations
+
+import contextlib
+from typing import TYPE_CHECKING, Callable
+
+if TYPE_CHECKING:
+    import subprocess
+    from multiprocessing.connection import Connection
+
+Start = Callable[[tuple[int, int, int]], "subprocess.Popen[bytes]"]  # gets rank, size and the worker's pipe
+
+
+def run_on_all(start: Start) -> int:
+    """Called on the first rank. @return the exit code of a worker, which is 0 if all are"""
+    from mpi4py import MPI
+    from mpi4py.futures import MPIPoolExecutor
+
+    with MPIPoolExecutor(main=False) as executor:  # each of the others takes one, as none ends before all do
+        others = [executor.submit(_take_part, start) for _ in range(1, MPI.COMM_WORLD.Get_size())]
+        codes = [_take_part(start), *(other.result() for other in others)]
+    return max(codes, key=abs)
+
+
+def _take_part(start: Start) -> int:
+    from multiprocessing import Pipe
+
+    from mpi4py import MPI
+
+    ranks = MPI.COMM_WORLD
+    pipe, workers_end = Pipe()
+    try:
+        with workers_end:
+            process = start((ranks.Get_rank(), ranks.Get_size(), workers_end.fileno()))
+    finally:  # without a worker, too: the others wait for this rank
+        with pipe:
+            while None not in (told := ranks.alltoall(_receive(pipe) or [None] * ranks.Get_size())):
+                with contextlib.suppress(ConnectionError):
+                    pipe.send(told)
+    return process.wait()
+
+
+def _receive(pipe: Connection) -> list[bytes]:
+    """@return something for each rank; nothing once the worker has ended."""
+    try:
+        parcels: list[bytes] = pipe.recv()
+    except (EOFError, ConnectionError):
+        return []
+    return parcels

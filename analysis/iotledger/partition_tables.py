@@ -1,0 +1,69 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Makes the tables of a run out of those of its partitions. Numbers stay the text that they are."""
+
+from __future__ import annotations
+
+import contextlib
+import csv
+import shutil
+from bisect import bisect_left
+from collections import defaultdict
+from pathlib import Path
+from typing import BinaryIO, Callable, Iterator, Sequence
+
+Row = dict[str, str]
+
+
+def join(folders: Sequence[Path], out: Path) -> None:
+    """Writes each table that the first partition has. @param folders of the partitions, in their order"""
+    for table in folders[0].iterdir():
+        with contextlib.ExitStack() as stack, open(out / table.name, "wb") as target:
+            sources = [stack.enter_context(open(folder / table.name, "rb")) for folder in folders]
+            header, *_ = [source.readline() for source in sources]
+            target.write(header)
+            _JOINS.get(table.name, _append)(header.decode().strip().split(","), sources, target)
+
+
+def _append(_columns: list[str], sources: Sequence[BinaryIO], target: BinaryIO) -> None:
+    for source in sources:
+        shutil.copyfileobj(source, target, 1 << 20)
+
+
+def _sort_by_time(columns: list[str], sources: Sequence[BinaryIO], target: BinaryIO) -> None:
+    place = columns.index("time_s")
+    lines = [line for source in sources for line in source]
+    target.writelines(sorted(lines, key=lambda line: float(line.split(b",", place + 1)[place])))
+
+
+def _keep_fullest(columns: list[str], sources: Sequence[BinaryIO], target: BinaryIO) -> None:
+    """load.csv has one row for a kind and role at a time, though each partition has sampled its own nodes."""
+    groups: defaultdict[tuple[str, str], list[Row]] = defaultdict(list)
+    for source in sources:
+        for row in csv.DictReader(map(bytes.decode, source), columns):
+            groups[row["kind"], row["role"]].append(row)
+    rows = [row for key in sorted(groups) for row in _fullest(groups[key])]
+    for row in sorted(rows, key=lambda own: float(own["time_s"])):
+        target.write(",".join(row.values()).encode() + b"\n")  # names of nodes need no quotes
+
+
+def _fullest(rows: Sequence[Row]) -> Iterator[Row]:
+    """Of rows whose times overlap: for the time between any two samples, the fullest node and the longest wait."""
+    texts = {float(row[column]): row[column] for row in rows for column in ("begin_s", "time_s")}
+    times = sorted(texts)
+    covering: list[list[Row]] = [[] for _ in times]
+    for row in rows:
+        for span in range(bisect_left(times, float(row["begin_s"])), bisect_left(times, float(row["time_s"]))):
+            covering[span].append(row)
+    for span, found in enumerate(covering):
+        if found:
+            end = texts[times[span + 1]]
+            longest = max((row for row in found if row["time_s"] == end), key=lambda row: float(row["wait_s"]),
+                          default={"queue": "", "wait_s": "0"})
+            yield {**max(found, key=lambda row: float(row["busy"])), "begin_s": texts[times[span]], "time_s": end,
+                   "queue": longest["queue"], "wait_s": longest["wait_s"]}
+
+
+_JOINS: dict[str, Callable[[list[str], Sequence[BinaryIO], BinaryIO], None]] = {
+    "events.csv": _sort_by_time, "resources.csv": _sort_by_time, "load.csv": _keep_fullest}

@@ -1,0 +1,213 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "cut.h"
+
+#include "ns3/access-links.h"
+#include "ns3/name-list.h"
+#include "ns3/scenario-point.h"
+#include "ns3/section-description.h"
+
+#include <algorithm>
+#include <optional>
+
+namespace ns3
+{
+namespace iotledger
+{
+namespace
+{
+
+/// Refuses a key, as the scenario cannot be cut with it.
+[[noreturn]] void
+RefuseCut(const ScenarioPoint& scenario,
+          const std::string& key,
+          const std::string& expected,
+          const std::string& why,
+          const std::optional<std::string>& got = {})
+{
+    scenario.Refuse(key, expected + " for a run on several cores", got, why);
+}
+
+/// Refuses what has one state for nodes of all partitions.
+void
+CheckSeparable(const ScenarioPoint& scenario)
+{
+    for (const auto* section : scenario.GetParts().GetAll())
+    {
+        const auto& name = section->name;
+        if (scenario.FindWritten(name) && !IsAmong(name, {"network", "results", "mqtt", "traffic"}))
+        {
+            RefuseCut(scenario,
+                      name,
+                      "only the section traffic",
+                      "this one follows each operation over all nodes in one process",
+                      name);
+        }
+    }
+    if (!scenario.GetNodeFaults().empty())
+    {
+        RefuseCut(scenario,
+                  "faults",
+                  "no faults",
+                  "what an outage costs is counted over all nodes in one process",
+                  "faults");
+    }
+    for (const auto& use : scenario.GetOwnParts())
+    {
+        throw ScenarioError(use.location,
+                            use.key,
+                            "no part of your own for a run on several cores",
+                            use.name,
+                            "its copies in several processes would not share their state");
+    }
+    if (HasFidelity(scenario, "packet"))
+    {
+        const bool isGeneral = scenario.GetText("network.fidelity") == "packet";
+        RefuseCut(scenario,
+                  isGeneral ? "network.fidelity" : "network.links",
+                  "the fidelity message",
+                  "partitions exchange whole messages",
+                  "packet");
+    }
+    if (scenario.GetFlag("results.handshakes"))
+    {
+        RefuseCut(scenario, "results.handshakes", "false", "each row has times of both ends");
+    }
+    for (const auto& host : scenario.Get<NetworkSettings>().hosts)
+    {
+        if (host.shared)
+        {
+            RefuseCut(scenario,
+                      "hosts." + host.name + ".shared",
+                      "false",
+                      "nodes of several partitions cannot share a machine");
+        }
+    }
+}
+
+} // namespace
+
+Cut::Cut(const ScenarioPoint& scenario)
+    : m_network(scenario.Get<NetworkSettings>()),
+      m_hasSites(scenario.GetText("network.topology.type") == "sites")
+{
+    CheckSeparable(scenario);
+    m_hasSites ? CutBetweenSites(scenario) : CutBetweenBrokers(scenario);
+    m_names.resize(std::min<std::size_t>(m_names.size(), MOST_PARTITIONS));
+}
+
+const std::vector<std::string>&
+Cut::GetNames() const
+{
+    return m_names;
+}
+
+Time
+Cut::GetWindow() const
+{
+    return m_window;
+}
+
+uint32_t
+Cut::Find(const std::string& node, uint32_t broker) const
+{
+    return (m_hasSites ? FindSite(m_network.sites, node).value() : broker) % MOST_PARTITIONS;
+}
+
+void
+Cut::CutBetweenSites(const ScenarioPoint& scenario)
+{
+    const auto& sites = m_network.sites;
+    if (sites.size() < 2)
+    {
+        RefuseCut(scenario,
+                  "network.topology.sites",
+                  "two sites or more",
+                  "each gets a process",
+                  std::to_string(sites.size()));
+    }
+    if (AccessLinks(scenario, 0).HasRadios())
+    {
+        RefuseCut(scenario,
+                  scenario.FindWritten("network.links") ? "network.links" : "network.link",
+                  "no radios at sites",
+                  "a sender cannot know whether a radio at another site sleeps; the clients of "
+                  "bridged brokers in a star may have radios",
+                  "a radio");
+    }
+    for (std::size_t a = 0; a < sites.size(); ++a)
+    {
+        m_names.push_back(sites[a].name);
+        for (std::size_t b = 0; b < a; ++b)
+        {
+            m_window = std::min(m_window,
+                                m_network.delays[a][b] + scenario.GetTime("network.trunk.delay"));
+            if (m_window.IsZero())
+            {
+                RefuseCut(scenario,
+                          "network.topology.delays",
+                          "a delay between " + sites[b].name + " and " + sites[a].name,
+                          "sites simulate on their own for as long as a message takes",
+                          "0s");
+            }
+        }
+    }
+}
+
+void
+Cut::CutBetweenBrokers(const ScenarioPoint& scenario)
+{
+    const uint64_t bridged = scenario.GetCount("mqtt.bridgedBrokers");
+    if (bridged == 0)
+    {
+        RefuseCut(scenario,
+                  "mqtt.bridgedBrokers",
+                  "bridged brokers, or a topology of sites,",
+                  "each gets a process");
+    }
+    if (scenario.GetText("network.topology.type") != "star")
+    {
+        RefuseCut(scenario,
+                  "network.topology.type",
+                  "star or sites",
+                  "the clients of all brokers share the trunks of a tree");
+    }
+    AccessLinks links(scenario, 0);
+    Time first;
+    for (uint32_t number = 0; number <= bridged; ++number)
+    {
+        m_names.push_back(number == 0 ? "broker" : "broker" + std::to_string(number));
+        FlowNetwork::LinkSpec link{DataRate(1), scenario.GetTime("network.trunk.delay"), 0};
+        links.Adjust(number, m_names.back(), true, link);
+        if (link.radio)
+        {
+            RefuseCut(scenario,
+                      "network.links",
+                      "no radio at a broker",
+                      "another broker cannot know whether it sleeps",
+                      m_names.back());
+        }
+        if (number == 0)
+        {
+            first = link.delay;
+        }
+        else
+        {
+            m_window = std::min(m_window, first + link.delay);
+        }
+    }
+    if (m_window.IsZero())
+    {
+        RefuseCut(scenario,
+                  "network.trunk.delay",
+                  "a delay between the brokers",
+                  "they simulate on their own for as long as a message takes");
+    }
+}
+
+} // namespace iotledger
+} // namespace ns3

@@ -1,0 +1,69 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "telemetry-mail.h"
+
+namespace ns3
+{
+namespace iotledger
+{
+
+TelemetryMail::TelemetryMail(PartitionMail& mail,
+                             TelemetryRecorder& recorder,
+                             std::function<void()> allReady,
+                             std::function<void()> received)
+    : m_count(mail.GetCount())
+{
+    m_tell = mail.AddKind<std::optional<std::size_t>>(
+        [this, &recorder, allReady = std::move(allReady)](uint32_t,
+                                                          const auto& givenUp,
+                                                          const auto&) {
+            if (givenUp)
+            {
+                recorder.GiveUpReceiver(*givenUp);
+            }
+            else if (++m_ready == m_count)
+            {
+                allReady();
+            }
+        });
+
+    using Sighting = TelemetryRecorder::Sighting;
+    const auto post = mail.AddKind<Sighting>(
+        [&recorder,
+         received = std::move(received)](uint32_t, const Sighting& sighting, const auto&) {
+            if (recorder.Add(sighting))
+            {
+                received();
+            }
+        });
+    recorder.SetForwarder(
+        [post](uint32_t partition, const Sighting& sighting) { post(partition, sighting, {}); });
+}
+
+void
+TelemetryMail::GiveUpReceiver(std::size_t receiver) const
+{
+    TellAll(receiver);
+}
+
+void
+TelemetryMail::SayReady() const
+{
+    TellAll(std::nullopt);
+}
+
+void
+TelemetryMail::TellAll(const std::optional<std::size_t>& givenUp) const
+{
+    for (uint32_t partition = 0; partition < m_count; ++partition)
+    {
+        m_tell(partition, givenUp, {});
+    }
+}
+
+} // namespace iotledger
+} // namespace ns3

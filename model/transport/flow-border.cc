@@ -1,0 +1,216 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "flow-border.h"
+
+#include "ns3/inet-socket-address.h"
+#include "ns3/simulator.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace ns3
+{
+namespace iotledger
+{
+namespace
+{
+
+constexpr int CONNECTION_BITS = 48; //!< count a partition's connections; its number is above them
+
+} // namespace
+
+/// The end of a connection whose true end another partition has.
+class FlowBorder::StandIn : public FlowChannel
+{
+  public:
+    FlowBorder* border{nullptr}; //!< null: it has gone
+    uint64_t connection{0};
+    Ptr<FlowChannel> asking; //!< the client that is here, until it has an answer
+    Time lastBrought;        //!< when the latest letter is handed to the end that is here
+
+  private:
+    void Receive(const Messages& messages) override
+    {
+        if (border && m_state != State::ENDED)
+        {
+            border->Post(*this, {Kind::MESSAGES}, messages);
+        }
+    }
+};
+
+FlowBorder::FlowBorder(Ptr<FlowTransport> transport,
+                       PartitionMail& mail,
+                       uint32_t own,
+                       std::vector<uint8_t> partitions)
+    : m_transport(transport),
+      m_network(*transport->m_settings->network),
+      m_partitions(std::move(partitions)),
+      m_post(
+          mail.AddKind<Letter>([this](uint32_t from, const Letter& letter, const auto& messages) {
+              Read(from, letter, messages);
+          })),
+      m_nextConnection(uint64_t{own} << CONNECTION_BITS)
+{
+    for (uint32_t node = 0; node < m_partitions.size(); ++node)
+    {
+        if (m_partitions[node] != own)
+        {
+            m_network.SetElsewhere(node, mail.GetWindow());
+        }
+    }
+    m_transport->m_askElsewhere = [this](Ptr<FlowChannel> client, uint16_t port, uint32_t attempt) {
+        Ask(client, port, attempt);
+    };
+}
+
+FlowBorder::~FlowBorder()
+{
+    m_transport->m_askElsewhere = nullptr;
+    for (const auto& [connection, standIn] : m_standIns)
+    {
+        standIn->border = nullptr;
+        standIn->Dispose();
+    }
+}
+
+void
+FlowBorder::Ask(Ptr<FlowChannel> client, uint16_t port, uint32_t attempt)
+{
+    const auto standIn = AddStandIn(m_nextConnection++, client->m_peerNode, client->m_node);
+    standIn->asking = client;
+    Post(*standIn, {Kind::ASKED, {}, port, attempt});
+}
+
+Ptr<FlowBorder::StandIn>
+FlowBorder::AddStandIn(uint64_t connection, uint32_t node, uint32_t own)
+{
+    const auto standIn = CreateObject<StandIn>();
+    standIn->border = this;
+    standIn->connection = connection;
+    standIn->Open(m_transport->m_settings, nullptr, node, own, Address());
+    standIn->SetClosedCallback([this, ended = PeekPointer(standIn)](auto reason) {
+        Post(*ended, {Kind::ENDED, reason});
+        m_standIns.erase(ended->connection);
+    });
+    return m_standIns[connection] = standIn;
+}
+
+void
+FlowBorder::Post(const StandIn& standIn, Letter letter, const PartitionMail::Enclosures& messages)
+{
+    letter.from = standIn.m_peerNode;
+    letter.to = standIn.m_node;
+    letter.connection = standIn.connection;
+    letter.traffic = m_network.GetTraffic(letter.to);
+    m_network.AddTraffic(letter.to, {-letter.traffic.sent, -letter.traffic.received});
+    m_post(m_partitions[letter.to], letter, messages);
+}
+
+void
+FlowBorder::Read(uint32_t from, const Letter& letter, const PartitionMail::Enclosures& messages)
+{
+    m_network.AddTraffic(letter.to, letter.traffic);
+    if (letter.kind == Kind::ASKED)
+    {
+        Answer(letter);
+        return;
+    }
+    const auto found = m_standIns.find(letter.connection);
+    if (found == m_standIns.end())
+    {
+        return; // the end that is here has ended, and has said so
+    }
+    const auto standIn = found->second;
+    if (letter.kind == Kind::CONNECTED)
+    {
+        Connect(*standIn);
+    }
+    else if (letter.kind == Kind::MESSAGES)
+    {
+        Bring(from, *standIn, messages);
+    }
+    else
+    {
+        End(*standIn, letter.reason);
+    }
+}
+
+/// Has a stand-in of the client ask the server, again if the server drops its SYN.
+void
+FlowBorder::Answer(const Letter& letter)
+{
+    const auto client = AddStandIn(letter.connection, letter.from, letter.to);
+    client->SetConnectedCallback(
+        [this, connected = PeekPointer(client)] { Post(*connected, {Kind::CONNECTED}); });
+    const Time way = m_network.GetLatency(letter.from, letter.to, FlowChannel::HEADERS);
+    m_transport->Answer(client, letter.port, letter.attempt, Simulator::Now() - way);
+}
+
+void
+FlowBorder::Connect(StandIn& standIn)
+{
+    const auto client = std::exchange(standIn.asking, nullptr);
+    if (client->m_state == FlowChannel::State::ENDED)
+    {
+        standIn.End(MessageChannel::CloseReason::CLOSED);
+        return;
+    }
+    standIn.Join(*client);
+    standIn.m_state = FlowChannel::State::CONNECTED;
+    client->HandleConnected();
+}
+
+/// @param from the partition that has sent the messages
+void
+FlowBorder::Bring(uint32_t from, StandIn& standIn, const PartitionMail::Enclosures& messages)
+{
+    const Ptr<FlowChannel> end(standIn.m_other);
+    if (!end)
+    {
+        if (standIn.m_isForgotten) // RFC 9293, section 3.5.2
+        {
+            standIn.End(MessageChannel::CloseReason::RESET);
+        }
+        return;
+    }
+    const Time now = Simulator::Now();
+    end->TakeAnswer(now - end->m_latency / 2 - end->m_lead, now);
+
+    uint64_t bytes = 0;
+    for (const auto& message : messages)
+    {
+        bytes += message.GetSize();
+    }
+    const uint32_t size = m_transport->m_settings->segmentSize;
+    bytes += (bytes + size - 1) / size * FlowChannel::HEADERS;
+    const Time wait =
+        m_network.Occupy(end->m_node, bytes, m_freeAlone[uint64_t{from} << 32 | end->m_node]);
+    if (wait.IsZero() && standIn.lastBrought < now)
+    {
+        end->Receive(messages);
+        return;
+    }
+    standIn.lastBrought = std::max(standIn.lastBrought, now + wait);
+    Simulator::Schedule(standIn.lastBrought - now, [end, messages] { end->Receive(messages); });
+}
+
+void
+FlowBorder::End(StandIn& standIn, MessageChannel::CloseReason reason)
+{
+    if (const auto end = standIn.asking ? standIn.asking : Ptr<FlowChannel>(standIn.m_other))
+    {
+        Simulator::Schedule(std::max(standIn.lastBrought - Simulator::Now(), Time()),
+                            &FlowChannel::End,
+                            end,
+                            reason);
+    }
+    standIn.Dispose();
+    m_standIns.erase(standIn.connection);
+}
+
+} // namespace iotledger
+} // namespace ns3

@@ -1,0 +1,98 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#ifndef FLOW_BORDER_H
+#define FLOW_BORDER_H
+
+#include "ns3/flow-channel.h"
+#include "ns3/flow-transport.h"
+#include "ns3/partition-mail.h"
+
+#include <cstdint>
+#include <unordered_map>
+#include <vector>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+/**
+ * @ingroup iot-ledger
+ * @brief Connections of a FlowTransport with nodes that other partitions simulate.
+ *
+ * The other end of such a connection has a stand-in here. The own end works out what TCP does as
+ * always, but the stand-in gets everything one window early (FlowNetwork::SetElsewhere) and posts
+ * it. So it reaches the true end when it would have in one process.
+ *
+ * The sender's partition knows only its own traffic on the link to the receiver. The receiver's
+ * partition adds the wait for that of the others. The sender's TCP does not learn of this wait, nor
+ * of a receiver that does not read.
+ */
+class FlowBorder
+{
+  public:
+    /// @param own number of this partition @param partitions of the nodes, by their ids
+    FlowBorder(Ptr<FlowTransport> transport,
+               PartitionMail& mail,
+               uint32_t own,
+               std::vector<uint8_t> partitions);
+    FlowBorder(const FlowBorder&) = delete;
+    FlowBorder& operator=(const FlowBorder&) = delete;
+    ~FlowBorder();
+
+  private:
+    class StandIn;
+
+    enum class Kind : uint8_t
+    {
+        ASKED, //!< a SYN
+        CONNECTED,
+        MESSAGES,
+        ENDED,
+    };
+
+    struct Letter
+    {
+        Kind kind;
+        MessageChannel::CloseReason reason; //!< of ENDED
+        uint16_t port;                      //!< of ASKED
+        uint32_t attempt;                   //!< likewise
+        uint32_t from;                      //!< node
+        uint32_t to;
+        uint64_t connection;
+        FlowNetwork::Traffic traffic; //!< of the node `to`, as the sender has counted it
+    };
+
+    void Ask(Ptr<FlowChannel> client, uint16_t port, uint32_t attempt);
+
+    /// @param node that it stands in for @param own the node of the end that is here
+    Ptr<StandIn> AddStandIn(uint64_t connection, uint32_t node, uint32_t own);
+
+    void Post(const StandIn& standIn,
+              Letter letter,
+              const PartitionMail::Enclosures& messages = {});
+    void Read(uint32_t from, const Letter& letter, const PartitionMail::Enclosures& messages);
+    void Answer(const Letter& letter);
+    void Connect(StandIn& standIn);
+    void Bring(uint32_t from, StandIn& standIn, const PartitionMail::Enclosures& messages);
+    void End(StandIn& standIn, MessageChannel::CloseReason reason);
+
+    Ptr<FlowTransport> m_transport;
+    FlowNetwork& m_network;
+    std::vector<uint8_t> m_partitions;
+    PartitionMail::Handler<Letter> m_post;
+    uint64_t m_nextConnection;
+    std::unordered_map<uint64_t, Ptr<StandIn>> m_standIns; //!< by connection
+    /// By partition and node: when the link to the node would be free, had it nothing else to
+    /// carry.
+    std::unordered_map<uint64_t, Time> m_freeAlone;
+};
+
+} // namespace iotledger
+} // namespace ns3
+
+#endif // FLOW_BORDER_H
