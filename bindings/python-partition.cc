@@ -35,7 +35,7 @@ namespace
  * @return whether the run can go on; whether it waits for something here; when the next event or
  *         letter is due [ns]; the bags, by receiver
  */
-py::tuple
+std::tuple<bool, bool, int64_t, std::vector<py::bytes>>
 AdvanceWindow(PythonRun& run, int64_t until, const std::vector<py::bytes>& bags)
 {
     auto* simulation = run.Use();
@@ -50,12 +50,12 @@ AdvanceWindow(PythonRun& run, int64_t until, const std::vector<py::bytes>& bags)
     }
     const bool goesOn = simulation->Advance(NanoSeconds(until));
     const Time due = std::min(SimulatedClock::GetNextTime(), mail.GetFirstArrival());
-    py::list posted;
+    std::vector<py::bytes> posted;
     for (const auto& bag : mail.Collect())
     {
-        posted.append(py::bytes(bag));
+        posted.emplace_back(bag);
     }
-    return py::make_tuple(goesOn, !simulation->GetAwaited().empty(), due.GetNanoSeconds(), posted);
+    return {goesOn, !simulation->GetAwaited().empty(), due.GetNanoSeconds(), posted};
 }
 
 } // namespace

@@ -27,7 +27,7 @@ def run_on_all(start: Start) -> int:
     with MPIPoolExecutor(main=False) as executor:  # each of the others takes one, as none ends before all do
         others = [executor.submit(_take_part, start) for _ in range(1, MPI.COMM_WORLD.Get_size())]
         codes = [_take_part(start), *(other.result() for other in others)]
-    return max(codes, key=abs)
+    return int(max(codes, key=abs))
 
 
 def _take_part(start: Start) -> int:
@@ -42,7 +42,7 @@ def _take_part(start: Start) -> int:
             process = start((ranks.Get_rank(), ranks.Get_size(), workers_end.fileno()))
     finally:  # without a worker, too: the others wait for this rank
         with pipe:
-            while None not in (told := ranks.alltoall(_receive(pipe) or [None] * ranks.Get_size())):
+            while all(told := ranks.alltoall(_receive(pipe) or [b""] * ranks.Get_size())):
                 with contextlib.suppress(ConnectionError):
                     pipe.send(told)
     return process.wait()

@@ -82,7 +82,8 @@ def choose_point(scenario: _core.Scenario, wishes: Wishes) -> _core.Scenario:
     elif section["realBroker"]:
         raise ValueError("--broker: expected HOST:PORT, as the scenario has serve.realBroker")
     for protocol, is_there in (("mqtt", point.has("mqtt") or not point.has("fabric")), ("fabric", point.has("fabric"))):
-        is_wanted = getattr(wishes, protocol) or not (section["mqtt"] or section["fabric"] or wishes.broker) and is_there
+        is_usual = is_there and not (section["mqtt"] or section["fabric"] or wishes.broker)
+        is_wanted = getattr(wishes, protocol) or is_usual
         if is_wanted and not section[protocol]:
             point.set(f"serve.{protocol}", "[{node: guest1}]", f"--{protocol}")
     return point
@@ -91,8 +92,8 @@ def choose_point(scenario: _core.Scenario, wishes: Wishes) -> _core.Scenario:
 def choose_folder(name: str) -> Path:
     """results/NAME-served, or with the first number that is free: a recording cannot be made again."""
     stem = Path("results") / file_name(f"{name}-served")[:240]
-    return next(folder for folder in itertools.chain([stem], (Path(f"{stem}-{number}") for number in itertools.count(2)))
-                if not folder.exists())
+    numbered = (Path(f"{stem}-{number}") for number in itertools.count(2))
+    return next(folder for folder in itertools.chain([stem], numbered) if not folder.exists())
 
 
 def serve(point: _core.Scenario, wishes: Wishes, out: Path, replace: bool, traces: Traces,
@@ -140,8 +141,8 @@ def serve(point: _core.Scenario, wishes: Wishes, out: Path, replace: bool, trace
         facts |= {"lagSeconds": serving.lag.facts(), "speed": wishes.speed}
         manifest.write(task.folder, facts, manifest.files_in(task.folder))
         merge.publish(out, plan.points, 1, plan.scenario_yaml, answer)
-        print(f"lag:     {serving.lag}")
-        return facts
+    print(f"lag:     {serving.lag}")
+    return facts
 
 
 def _listen(flag: str, address: Address) -> socket.socket:

@@ -198,7 +198,8 @@ def test_runs_are_kept_for_other_cores_but_not_for_none(tmp_path):
     ("bridges", "mqtt.bridgedBrokers=0", "mqtt.bridgedBrokers", "or a topology of sites"),
     ("bridges", "sweep={mqtt.bridgedBrokers: [2, 0]}", "mqtt.bridgedBrokers", "or a topology of sites"),
     ("bridges", "network.links=[{nodes: broker2, profile: lte-m}]", "network.links", "no radio at a broker"),
-    ("bridges", "keyVerification={devices: 3, registration: provisioned}", "keyVerification", "each operation over all nodes"),
+    ("bridges", "keyVerification={devices: 3, registration: provisioned}", "keyVerification",
+     "each operation over all nodes"),
 ])
 def test_a_scenario_that_cannot_be_cut_says_why(cut, setting, key, why, tmp_path, capsys):
     assert cli.main(arguments(tmp_path, SCENARIOS[cut], "--cores", "2", "--set", setting)) == 2

@@ -50,8 +50,8 @@ class Served:
         self.out = folder / "served"
         self.files = self.out / "connect"
         began = time.monotonic()
-        self.process = subprocess.Popen([*PROGRAM, "serve", str(scenario), "--out", str(self.out), *map(str, arguments)],
-                                        stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
+        command = [*PROGRAM, "serve", str(scenario), "--out", str(self.out), *map(str, arguments)]
+        self.process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
         self.line = self.process.stdout.readline()
         assert self.line.startswith("serving "), self.process.stderr.read()
         self.opened = time.monotonic()
@@ -111,7 +111,8 @@ def text(value):
 
 def publish(topic, payload, number=0, retain=False):
     """Of MQTT 3.1.1; with a number, at QoS 1."""
-    return packet(0x30 | 2 * bool(number) | retain, text(topic) + (number.to_bytes(2, "big") if number else b"") + payload)
+    identifier = number.to_bytes(2, "big") if number else b""
+    return packet(0x30 | 2 * bool(number) | retain, text(topic) + identifier + payload)
 
 
 def connect(name, keep_alive=0, version=4):

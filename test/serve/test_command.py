@@ -33,7 +33,8 @@ def refusal(folder, scenario, *arguments):
     (PLAIN, ["--fabric", "0"], "serve.fabric: expected a scenario with fabric or platform"),
     ("serve:\n  mqtt: [{node: device1}]\n", [], "s.yaml:2: serve.mqtt[].node: expected one of guest1"),
     ("serve:\n  mqtt: [{broker: broker7}]\n", [], "s.yaml:2: serve.mqtt[].broker: expected a broker of the scenario"),
-    ("serve:\n  mqtt: [{node: guest1}]\n", ["--mqtt", "0,0"], "--mqtt: expected no more ports than the 1 of serve.mqtt"),
+    ("serve:\n  mqtt: [{node: guest1}]\n", ["--mqtt", "0,0"],
+     "--mqtt: expected no more ports than the 1 of serve.mqtt"),
     ("keyVerification: {devices: 2}\n", ["--broker", "1"], "expected a scenario without keyVerification"),
     ("timeLimit: 1s\nserve: {warmUp: 2s}\n", ["--mqtt", "0"], "timeLimit: expected a time after serve.warmUp"),
 ])

@@ -32,7 +32,8 @@ PREFACE = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0"  # RFC 9113, sec
 
 
 def node(*arguments, **options):
-    done = subprocess.run(["node", *map(str, arguments)], env=NODE, capture_output=True, text=True, timeout=200, **options)
+    done = subprocess.run(["node", *map(str, arguments)], env=NODE, capture_output=True, text=True, timeout=200,
+                          **options)
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout
 
@@ -95,8 +96,8 @@ def test_caliper_reports_what_the_simulated_caliper_does(tmp_path):
                      for line in said.rpartition("All test results")[2].splitlines() if line.startswith("| "))
     print(f"20 peers: ports open after {served.start_seconds:.1f} s; lag [ms]:",
           *(f"{name} {value * 1e3:.1f}" for name, value in lag.items()))
-    for real, simulated in zip((dict(zip(head, cells)) for cells in rounds), rows_of(tmp_path / "simulated/caliper.csv"),
-                               strict=True):
+    for real, simulated in zip((dict(zip(head, cells)) for cells in rounds),
+                               rows_of(tmp_path / "simulated/caliper.csv"), strict=True):
         print(*(f"{name} {real[name]} / {simulated[name]}" for name in head), sep=", ")
         assert [real[name] for name in ("Name", "Succ", "Fail")] == [simulated["Name"], simulated["Succ"], "0"]
         for name in ("Send Rate (TPS)", "Avg Latency (s)", "Throughput (TPS)") * (real["Name"] != "warm-up"):

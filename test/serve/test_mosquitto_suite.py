@@ -16,8 +16,8 @@ import yaml
 from served import PROGRAM, ROOT
 
 SOURCE = next((ROOT / "build/mosquitto/source").glob("mosquitto-*/test"), None)
-DIFFERENCES = {name: entry for entry in yaml.safe_load(Path(__file__).with_name("mosquitto-differences.yaml").read_text())
-               for name in entry["tests"]}
+LISTED = yaml.safe_load(Path(__file__).with_name("mosquitto-differences.yaml").read_text())
+DIFFERENCES = {name: entry for entry in LISTED for name in entry["tests"]}
 FIRST_PORT = 21000  # below those that the system gives to clients
 pytestmark = pytest.mark.skipif(not SOURCE, reason="./iot-ledger test serve fetches the source of mosquitto")
 

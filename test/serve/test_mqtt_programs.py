@@ -90,8 +90,8 @@ def test_puback_over_a_lossy_link_takes_what_it_takes_simulated_clients(tmp_path
     ("5", "{ mutual: true, certificate: rsa-2048 }", "message"), ("5", "{ group: x25519-ml-kem-768 }", "packet")])
 def test_mosquitto_s_clients_lose_nothing_over_a_lossy_link(tmp_path, version, tls, fidelity):
     settings = ["--set", "network.transport=tls", "--set", f"network.tls={tls}"] if tls else []
-    with Served(tmp_path, LOSSY + "traffic: { publishers: { count: 2, interval: 1s } }\n", "--mqtt", 0, "--speed", SPEED,
-                "--set", f"network.fidelity={fidelity}", *settings) as served:
+    with Served(tmp_path, LOSSY + "traffic: { publishers: { count: 2, interval: 1s } }\n", "--mqtt", 0,
+                "--speed", SPEED, "--set", f"network.fidelity={fidelity}", *settings) as served:
         files = served.files / "mqtt"
         common = ["-h", "127.0.0.1", "-p", str(served.port), "-V", version, "-q", "2",
                   *(["--cafile", files / "ca.crt"] if tls else []),

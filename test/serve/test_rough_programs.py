@@ -35,7 +35,8 @@ def test_nonsense_ends_its_connection_alone(tmp_path, fidelity, transport):
                 while client.socket.recv(100):  # an alert of TLS may come
                     pass
         for number in range(200):
-            client = Client(served.port, f"bad{number}" if number % 2 else None, wrap if number % 2 else lambda own: own)
+            client = Client(served.port, f"bad{number}" if number % 2 else None,
+                            wrap if number % 2 else lambda own: own)
             with contextlib.suppress(OSError):
                 client.send(draw.randbytes(draw.choice([1, 10, 1000, 100_000])))
             client.close()
