@@ -225,6 +225,10 @@ LinuxTcpSocket::AvailableWindow() const
     const uint32_t inFlight = BytesInFlight();
     const uint32_t unacknowledged =
         inFlight + buffer.GetSacked() + buffer.GetLost() - buffer.GetRetransmitsCount();
+    if (unacknowledged == buffer.Size() && buffer.GetLost() == 0)
+    {
+        return 0; // ns-3 would search all segments under way, and find nothing to send
+    }
     const bool holdsSmall = m_hasNagle && m_smallEnd > buffer.HeadSequence();
     if (holdsSmall || unacknowledged == m_rWnd || m_tcb->m_congState == TcpSocketState::CA_RECOVERY)
     {
