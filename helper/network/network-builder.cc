@@ -80,6 +80,18 @@ class Outage : public ErrorModel
     Ptr<ErrorModel> m_replaced;
 };
 
+/// ns-3's device, which parses its broadcast address from a text for every packet; this one does
+/// not.
+class LinkDevice : public PointToPointNetDevice
+{
+  public:
+    Address GetBroadcast() const override
+    {
+        static const Address broadcast = Mac48Address::GetBroadcast();
+        return broadcast;
+    }
+};
+
 /// @return what installs an end node's Internet stack.
 InternetStackHelper
 MakeInternetHelper()
@@ -93,7 +105,7 @@ MakeInternetHelper()
 Ptr<PointToPointNetDevice>
 MakeDevice(const DataRate& rate, uint16_t mtu, uint32_t queue)
 {
-    auto device = CreateObject<PointToPointNetDevice>();
+    auto device = CreateObject<LinkDevice>();
     device->SetAddress(Mac48Address::Allocate());
     device->SetDataRate(rate);
     device->SetMtu(mtu);

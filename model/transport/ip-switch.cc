@@ -8,7 +8,7 @@
 
 #include "ns3/packet.h"
 
-#include <cstring>
+#include <algorithm>
 
 namespace ns3
 {
@@ -45,7 +45,8 @@ IpSwitch::AddAddress(const Address& address, Ptr<NetDevice> port)
 {
     uint8_t bytes[Address::MAX_SIZE];
     const uint32_t size = address.CopyTo(bytes);
-    m_ports[MakeKey(bytes, size)] = port;
+    const Key key = MakeKey(bytes, size);
+    m_ports.emplace(Find(key), key, port); // before an older entry of this address, which it hides
 }
 
 void
@@ -59,8 +60,7 @@ IpSwitch::NotifyNewAggregate()
 {
     if (!m_node && (m_node = GetObject<Node>()))
     {
-        // One handler for all ports: the node asks its handlers one by one for every packet.
-        m_node->RegisterProtocolHandler(MakeCallback(&IpSwitch::Forward, this), 0, nullptr);
+        m_node->RegisterDeviceAdditionListener(MakeCallback(&IpSwitch::Listen, this));
     }
     Object::NotifyNewAggregate();
 }
@@ -75,12 +75,16 @@ IpSwitch::DoDispose()
 }
 
 void
+IpSwitch::Listen(Ptr<NetDevice> port)
+{
+    port->SetReceiveCallback(MakeCallback(&IpSwitch::Forward, this));
+}
+
+bool
 IpSwitch::Forward(Ptr<NetDevice> device,
                   Ptr<const Packet> packet,
                   uint16_t protocol,
-                  const Address& /* from */,
-                  const Address& /* to */,
-                  NetDevice::PacketType /* type */)
+                  const Address& /* from */)
 {
     const bool ipv6 = protocol == ETHERTYPE_IPV6;
     const uint32_t offset = ipv6 ? IPV6_DESTINATION : IPV4_DESTINATION;
@@ -89,30 +93,31 @@ IpSwitch::Forward(Ptr<NetDevice> device,
     if ((!ipv6 && protocol != ETHERTYPE_IPV4) ||
         packet->CopyData(header, offset + size) != offset + size)
     {
-        return;
+        return false;
     }
-    const auto found = m_ports.find(MakeKey(header + offset, size));
-    const auto& port = found == m_ports.end() ? m_uplink : found->second;
-    if (port && port != device)
-    {
-        port->Send(packet->Copy(), port->GetBroadcast(), protocol);
-    }
+    const Key key = MakeKey(header + offset, size);
+    const auto found = Find(key);
+    const auto& port = found != m_ports.end() && found->first == key ? found->second : m_uplink;
+    return port && port != device && port->Send(packet->Copy(), port->GetBroadcast(), protocol);
 }
 
 IpSwitch::Key
 IpSwitch::MakeKey(const uint8_t* bytes, std::size_t size)
 {
     Key key{0, 0};
-    std::memcpy(key.data(), bytes, size);
+    for (std::size_t i = 0; i < size; ++i)
+    {
+        key.at(i / 8) = key.at(i / 8) << 8 | bytes[i];
+    }
     return key;
 }
 
-std::size_t
-IpSwitch::KeyHash::operator()(const Key& key) const
+IpSwitch::Ports::iterator
+IpSwitch::Find(const Key& key)
 {
-    // Fibonacci hashing (Knuth, TAOCP volume 3, section 6.4) spreads neighbouring addresses.
-    const uint64_t mixed = (key[0] ^ (key[1] * 3)) * 0x9E3779B97F4A7C15ULL;
-    return mixed ^ (mixed >> 32);
+    return std::partition_point(m_ports.begin(), m_ports.end(), [&](const auto& entry) {
+        return entry.first < key;
+    });
 }
 
 } // namespace iotledger

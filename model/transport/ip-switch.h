@@ -14,7 +14,8 @@
 
 #include <array>
 #include <cstdint>
-#include <unordered_map>
+#include <utility>
+#include <vector>
 
 namespace ns3
 {
@@ -28,8 +29,8 @@ namespace iotledger
  * The switch looks up a packet's IPv4 or IPv6 destination and forwards the packet to the port
  * behind which that address is, or to the uplink if it does not know the address. End nodes see it
  * like an Ethernet switch: it is no hop (the time to live stays), and each port has a queue (that
- * of its device). Each packet takes one look-up, whatever the number of ports. The node needs no
- * Internet stack.
+ * of its device). Each packet takes one binary search among the addresses. The switch takes
+ * all that the node's devices receive, so the node needs no Internet stack.
  */
 class IpSwitch : public Object
 {
@@ -47,24 +48,21 @@ class IpSwitch : public Object
     void DoDispose() override;
 
   private:
-    using Key = std::array<uint64_t, 2>; //!< an address's bytes, left-aligned, network order
-
-    struct KeyHash
-    {
-        std::size_t operator()(const Key& key) const;
-    };
+    using Key = std::array<uint64_t, 2>; //!< an address as a number, its high half first
+    using Ports = std::vector<std::pair<Key, Ptr<NetDevice>>>;
 
     static Key MakeKey(const uint8_t* bytes, std::size_t size);
 
-    void Forward(Ptr<NetDevice> device,
+    Ports::iterator Find(const Key& key); //!< @return where @p key is, or belongs
+
+    void Listen(Ptr<NetDevice> port);
+    bool Forward(Ptr<NetDevice> device,
                  Ptr<const Packet> packet,
                  uint16_t protocol,
-                 const Address& from,
-                 const Address& to,
-                 NetDevice::PacketType type);
+                 const Address& from);
 
     Ptr<Node> m_node;
-    std::unordered_map<Key, Ptr<NetDevice>, KeyHash> m_ports; //!< by address
+    Ports m_ports; //!< in the order of their addresses
     Ptr<NetDevice> m_uplink;
 };
 
