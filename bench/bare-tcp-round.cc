@@ -282,7 +282,7 @@ main(int argc, char* argv[])
     bare.Build();
     bare.Start();
     Simulator::Run();
-    bare.measurement.Print("bare-tcp-round", devices, uint64_t(rounds) * (1 + 3 * devices));
+    bare.measurement.Print("bare-tcp-round", devices, rounds);
     Simulator::Destroy();
     return 0;
 }

@@ -40,15 +40,28 @@ class RoundMeasurement
     }
 
     /// Prints one line of JSON. Memory is what was added since the program started.
-    void Print(const std::string& program, uint32_t devices, uint64_t messages) const
+    /// @param peer name and version of the simulator, if it is not ns-3
+    void Print(const std::string& program,
+               uint32_t devices,
+               uint32_t rounds,
+               const std::string& peer = "") const
     {
+        // A round: the question to the broker, then to every device; an answer of each, relayed.
+        const uint64_t messages = rounds * (1 + uint64_t{3} * devices);
         std::cout << "{\"program\": \"" << program << "\", \"devices\": " << devices
                   << ", \"messages\": " << messages << ", \"cpu_s\": " << m_end - m_begin
                   << ", \"setup_cpu_s\": " << m_begin
-                  << ", \"rss_bytes\": " << m_resident - m_baseline << "}" << std::endl;
+                  << ", \"rss_bytes\": " << m_resident - m_baseline << ", \"peer\": \"" << peer
+                  << "\", \"compiler\": \"" << COMPILER << "\"}" << std::endl;
     }
 
   private:
+#ifdef __clang__
+    static constexpr const char* COMPILER = __VERSION__;
+#else
+    static constexpr const char* COMPILER = "GCC " __VERSION__;
+#endif
+
     static double GetCpuSeconds()
     {
         rusage usage;

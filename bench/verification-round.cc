@@ -11,22 +11,53 @@
 #include "round-measurement.h"
 
 #include "ns3/command-line.h"
-#include "ns3/iot-ledger-module.h"
+#include "ns3/flow-transport.h"
+#include "ns3/key-experiment.h"
+#include "ns3/key-faults.h"
+#include "ns3/key-network.h"
+#include "ns3/key-operation-tracker.h"
+#include "ns3/mtp-course.h"
 #include "ns3/simulator.h"
 #include "ns3/string.h"
+#include "ns3/tree-topology.h"
 #include "ns3/uinteger.h"
 
 using namespace ns3;
 using namespace ns3::iotledger;
+
+namespace
+{
+
+/// @return the transport of @p topology, which is not built yet.
+Ptr<Transport>
+MakeTransport(NetworkTopology& topology, bool hasPackets)
+{
+    auto tcp = CreateObject<TcpTransport>();
+    if (hasPackets)
+    {
+        return tcp;
+    }
+    auto flows = CreateObject<FlowNetwork>();
+    topology.SetFlowNetwork(flows);
+    UintegerValue mtu;
+    topology.GetAttribute("Mtu", mtu);
+    auto transport = CreateObject<FlowTransport>();
+    transport->SetNetwork(flows, *tcp, static_cast<uint32_t>(mtu.Get()));
+    return transport;
+}
+
+} // namespace
 
 int
 main(int argc, char* argv[])
 {
     uint32_t devices = 100;
     uint32_t rounds = 20;
+    bool hasPackets = true;
     CommandLine commandLine(__FILE__);
     commandLine.AddValue("devices", "Number of devices", devices);
     commandLine.AddValue("rounds", "Number of verification rounds", rounds);
+    commandLine.AddValue("packets", "Whether packets travel, or whole messages", hasPackets);
     commandLine.Parse(argc, argv);
 
     RoundMeasurement measurement;
@@ -42,7 +73,7 @@ main(int argc, char* argv[])
     HostHelper hosts({anywhere});
 
     auto topology = CreateObject<TreeTopology>();
-    auto transport = CreateObject<TcpTransport>();
+    auto transport = MakeTransport(*topology, hasPackets);
     KeyNetwork network;
     network.Build(topology, transport, hosts, experiment->GetNetworkSettings());
     experiment->SetCourse(
@@ -70,8 +101,7 @@ main(int argc, char* argv[])
 
     Simulator::Run();
     NS_ABORT_MSG_IF(mismatches != rounds, "a round did not end as it should");
-    // A round: the question to the broker, then to every device; an answer of each, relayed.
-    measurement.Print("verification-round", devices, uint64_t(rounds) * (1 + 3 * devices));
+    measurement.Print("verification-round", devices, rounds);
     network.Dispose();
     Simulator::Destroy();
     return 0;

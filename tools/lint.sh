@@ -13,6 +13,10 @@ lint_file() { # lint_file FILE
     local compile=(-std=c++17 -I"$build/include" -I"$build/proto" -Itest/support
         -isystem "$("$python" -c 'import sysconfig; print(sysconfig.get_path("include"))')" '-DIOT_LEDGER_TEST_DIR="test"')
     case $1 in
+    bench/simgrid-round.cc) # only `bench peers` installs the headers that clang-tidy needs
+        clang-format --dry-run --Werror "$1" &&
+            { [[ ! -d /usr/include/simgrid ]] || clang-tidy --quiet "$1" -- -std=c++17 2>/dev/null; }
+        ;;
     *.cc)
         clang-format --dry-run --Werror "$1" && clang-tidy --quiet "$1" -- "${compile[@]}" 2>/dev/null
         ;;

@@ -11,14 +11,10 @@ the machine's speed meets both, and the medians are compared.
 from __future__ import annotations
 
 import statistics
-import sys
-import time
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Mapping, Sequence
 
-from .bench_goals import PROGRAMS, Goal, ask, publish
-from .progress import Progress, TimeLeft, for_stream
+from .bench_goals import PROGRAMS, Goal, ask, in_turn, publish
 
 OURS, BARE = "verification-round", "bare-tcp-round"
 DEVICES = (10, 100, 1000, 2000)
@@ -26,49 +22,24 @@ DEVICE_ROUNDS = 40000  # rounds × devices of a measurement: 20 rounds at 2,000,
 KB = 1024.0
 
 
-@dataclass(frozen=True)
-class Measure:
-    """One run of a program."""
-
-    program: str
-    devices: int
-    repetition: int
-
-    @property
-    def point(self) -> tuple[str, int]:
-        """What its repetitions share."""
-        return self.program, self.devices
-
-
 def run(out: Path, repetitions: int, programs: Path | None = None) -> None:
     """Measures, prints the table and writes bench.json and bench.md."""
     out.mkdir(parents=True, exist_ok=True)
-    raw = measure(programs or PROGRAMS, repetitions, for_stream(sys.stderr))
+    raw = measure(programs or PROGRAMS, repetitions)
     rows = compare(raw)
     publish(out / "bench", raw, rows, HEAD, [cells(row) for row in rows], goals(rows))
 
 
-def measure(programs: Path, repetitions: int, progress: Progress) -> list[dict[str, Any]]:
+def measure(programs: Path, repetitions: int) -> list[dict[str, Any]]:
     """Runs both programs alternately. @return what each run said"""
-    plan = [Measure(program, devices, repetition) for repetition in range(1, repetitions + 1)
+    plan = [(programs / program, devices, DEVICE_ROUNDS // devices)
             for devices in DEVICES for program in (OURS, BARE)]
-    left = TimeLeft({entry: 1.0 for entry in plan}, jobs=1)
-    said = []
-    progress.begin(len(plan), 0, 1)
-    try:
-        for done, entry in enumerate(plan):
-            progress.update(done, 0, left.seconds({}), left.share_done({}))
-            began = time.monotonic()
-            said.append(_measure(programs / entry.program, entry.devices))
-            left.finish(entry, time.monotonic() - began)
-    finally:
-        progress.end()
-    return said
+    return in_turn(plan * repetitions, lambda turn: ask_round(*turn))
 
 
-def _measure(program: Path, devices: int) -> dict[str, Any]:
-    rounds = max(DEVICE_ROUNDS // devices, 1)
-    return ask(program, [f"--devices={devices}", f"--rounds={rounds}"],
+def ask_round(program: Path, devices: int, rounds: int, *arguments: str) -> dict[str, Any]:
+    """Runs a program of verification rounds. @return what they cost"""
+    return ask(program, [f"--devices={devices}", f"--rounds={rounds}", *arguments],
                ("cpu_s", "rss_bytes", "messages"))
 
 

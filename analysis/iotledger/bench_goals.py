@@ -7,18 +7,22 @@ from __future__ import annotations
 
 import json
 import subprocess
+import sys
+import time
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, Mapping, Sequence
+from typing import Any, Callable, Mapping, Sequence, TypeVar
 
 from rich.console import Console
 from rich.markup import escape
 from rich.table import Table
 
 from .places import DATA
+from .progress import for_stream
 from .workers import how_ended, tuned_environment
 
 PROGRAMS = DATA / "build" / "bench"
+Turn = TypeVar("Turn")
 
 
 class BenchError(RuntimeError):
@@ -33,11 +37,33 @@ class Goal:
     value: float
     limit: float
     strict: bool = False
+    least: bool = False  # the value is to reach the limit, not to stay below it
 
     @property
     def holds(self) -> bool:
         """Whether the measured value is within the limit."""
-        return self.value < self.limit if self.strict else self.value <= self.limit
+        low, high = (self.limit, self.value) if self.least else (self.value, self.limit)
+        return low < high if self.strict else low <= high
+
+
+def in_turn(plan: Sequence[Turn], measure: Callable[[Turn], dict[str, Any]],
+            weigh: Callable[[Turn], float] = lambda turn: 1) -> list[dict[str, Any]]:
+    """Measures one after the other, and shows how far it is. @return what each said
+
+    @param weigh how long a turn takes beside the others
+    """
+    weights = [weigh(turn) for turn in plan]
+    progress, began = for_stream(sys.stderr), time.monotonic()
+    said = []
+    progress.begin(len(plan), 0, 1)
+    try:
+        for done, turn in enumerate(plan):
+            share = sum(weights[:done]) / sum(weights)
+            progress.update(done, 0, (time.monotonic() - began) * (1 / share - 1) if done else None, share)
+            said.append(measure(turn))
+    finally:
+        progress.end()
+    return said
 
 
 def ask(program: Path, arguments: Sequence[str], names: Sequence[str]) -> dict[str, Any]:
@@ -69,17 +95,20 @@ def ask_scenario(programs: Path, scenario: Path, folder: str,
 
 
 def publish(path: Path, raw: Sequence[Any], rows: Sequence[Any], head: Sequence[str],
-            cells: Sequence[Sequence[str]], goals: Sequence[Goal]) -> None:
+            cells: Sequence[Sequence[str]], goals: Sequence[Goal], notes: str = "") -> None:
     """Prints what was measured as a table, and the goals; writes both as PATH.md and PATH.json.
 
     @param raw what the programs said @param rows what came of it @param cells the table's, for people
+    @param notes what follows the goals
     """
+    ending = f"\n{notes}\n" if notes else ""
     _print(head, cells, goals)
+    print(ending, end="")
     markdown, data = path.with_suffix(".md"), path.with_suffix(".json")
     data.write_text(json.dumps({"measurements": raw, "rows": rows, "goals": [
         {"goal": goal.text, "value": goal.value, "limit": goal.limit, "holds": goal.holds}
         for goal in goals]}, indent=2) + "\n", encoding="utf-8")
-    markdown.write_text(_markdown(head, cells, goals), encoding="utf-8")
+    markdown.write_text(_markdown(head, cells, goals) + ending, encoding="utf-8")
     print(f"results: {markdown}, {data}")
 
 

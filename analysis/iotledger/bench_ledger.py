@@ -12,13 +12,11 @@ from __future__ import annotations
 
 import csv
 import statistics
-import sys
 import tempfile
 from pathlib import Path
 from typing import Any, Mapping, Sequence
 
-from .bench_goals import PROGRAMS, Goal, ask_scenario, publish
-from .progress import for_stream
+from .bench_goals import PROGRAMS, Goal, ask_scenario, in_turn, publish
 
 SCENARIO = Path(__file__).resolve().parents[2] / "bench" / "ledger-paper.yaml"
 PAPER = 0  # stands for the scenario's own rounds
@@ -38,20 +36,9 @@ def run(out: Path, repetitions: int, programs: Path | None = None) -> None:
 
 def measure(programs: Path, repetitions: int) -> list[dict[str, Any]]:
     """Runs the paper's run and the growing ones; the largest once. @return what each run said"""
-    plan = [(size, repetition) for repetition in range(repetitions)
+    plan = [size for repetition in range(repetitions)
             for size in (PAPER, *SIZES) if repetition == 0 or size < SIZES[-1]]
-    progress = for_stream(sys.stderr)
-    said = []
-    progress.begin(len(plan), 0, 1)
-    try:
-        for done, (size, _) in enumerate(plan):
-            weight = sum(max(entry, 1000) for entry, _ in plan)
-            share = sum(max(entry, 1000) for entry, _ in plan[:done]) / weight
-            progress.update(done, 0, None, share)
-            said.append({"size": size, **_measure(programs, size)})
-    finally:
-        progress.end()
-    return said
+    return in_turn(plan, lambda size: {"size": size, **_measure(programs, size)}, lambda size: max(size, 1000))
 
 
 def _measure(programs: Path, size: int) -> dict[str, Any]:

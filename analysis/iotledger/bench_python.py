@@ -17,8 +17,7 @@ import time
 from pathlib import Path
 from typing import Any, Mapping
 
-from .bench_goals import PROGRAMS, BenchError, Goal, ask, ask_scenario, publish
-from .progress import for_stream
+from .bench_goals import PROGRAMS, BenchError, Goal, ask, ask_scenario, in_turn, publish
 
 SCENARIO = Path(__file__).resolve().parents[2] / "bench" / "meters.yaml"
 # By packets a message takes ten times as long.
@@ -31,16 +30,7 @@ HEAD = ("1,000 meters", "messages", "C++ [s]", "Python [s]", "ratio", "more for 
 def run(out: Path, repetitions: int, programs: Path | None = None) -> None:
     """Measures, prints the table and writes python.json and python.md."""
     out.mkdir(parents=True, exist_ok=True)
-    plan = [case for _ in range(repetitions) for case in CASES]
-    progress = for_stream(sys.stderr)
-    progress.begin(len(plan), 0, 1)
-    raw: list[dict[str, Any]] = []
-    try:
-        for done, case in enumerate(plan):
-            progress.update(done, 0, None, done / len(plan))
-            raw.append({"case": case, **measure(programs or PROGRAMS, CASES[case])})
-    finally:
-        progress.end()
+    raw = in_turn([*CASES] * repetitions, lambda case: {"case": case, **measure(programs or PROGRAMS, CASES[case])})
     rows: list[dict[str, Any]] = [
         {"case": case, **{name: statistics.median(said[name] for said in raw if said["case"] == case)
                           for name in ("messages", "cpp_s", "python_s", "ratio")}} for case in CASES]

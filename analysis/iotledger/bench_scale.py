@@ -12,16 +12,14 @@ from __future__ import annotations
 import resource
 import statistics
 import subprocess
-import sys
 import tempfile
 import time
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Mapping, Sequence
 
-from .bench_goals import PROGRAMS, BenchError, Goal, ask_scenario, publish
+from .bench_goals import PROGRAMS, BenchError, Goal, ask_scenario, in_turn, publish
 from .places import DRIVER
-from .progress import for_stream
 
 ROOT = Path(__file__).resolve().parents[2]
 MILLION = "scenarios/million-devices.yaml"
@@ -44,8 +42,10 @@ class Case:
     weight: int = 1   # how long it takes, to the shortest
 
 
+A_MILLION = Case("a million devices verify", MILLION, devices=1_000_000, weight=300)
+MESSAGE_LEDGER = Case("2,000 writes on the paper's testbed, messages", LEDGER, MESSAGES, weight=2)
 CASES = (
-    Case("a million devices verify", MILLION, devices=1_000_000, weight=300),
+    A_MILLION,
     Case("100,000 devices verify", MILLION, {"keyVerification.devices": 100_000}, 100_000, weight=25),
     Case("a round of 100,000 devices", MILLION,
          {"keyVerification.devices": 100_000, **BROADCAST}, 100_000, rounds=2, weight=60),
@@ -63,7 +63,7 @@ CASES = (
     Case("a round of 2,000 devices, messages", MILLION,
          {"keyVerification.devices": 2000, **BROADCAST}, 2000, rounds=50, weight=4),
     Case("2,000 writes on the paper's testbed, packets", LEDGER, weight=5),
-    Case("2,000 writes on the paper's testbed, messages", LEDGER, MESSAGES, weight=2),
+    MESSAGE_LEDGER,
     Case("fabric-quickstart.yaml, real cryptography", "scenarios/fabric-quickstart.yaml", weight=2),
 )
 JOBS = 2
@@ -82,22 +82,12 @@ def run(out: Path, repetitions: int, programs: Path | None = None) -> None:
 
 def measure(programs: Path, repetitions: int) -> list[dict[str, Any]]:
     """Runs every case so many times, the longest once. @return what each run said"""
-    plan = [case for repetition in range(repetitions) for case in CASES
-            if repetition == 0 or case.weight < CASES[0].weight]
-    whole = sum(case.weight for case in plan)
-    progress = for_stream(sys.stderr)
-    said = []
-    progress.begin(len(plan), 0, 1)
-    try:
-        for done, case in enumerate(plan):
-            progress.update(done, 0, None, sum(case.weight for case in plan[:done]) / whole)
-            said.append({"case": case.name, **_measure(programs, case)})
-    finally:
-        progress.end()
-    return said
+    plan = [case for repetition in range(repetitions) for case in CASES if repetition == 0 or case != A_MILLION]
+    return in_turn(plan, lambda case: {"case": case.name, **measure_case(programs, case)}, lambda case: case.weight)
 
 
-def _measure(programs: Path, case: Case) -> dict[str, Any]:
+def measure_case(programs: Path, case: Case) -> dict[str, Any]:
+    """Measures a case once. @return what it cost"""
     def ask(**changes: Any) -> dict[str, Any]:
         with tempfile.TemporaryDirectory(prefix="iot-ledger-") as folder:
             return ask_scenario(programs, ROOT / case.scenario, folder, {**case.changes, **changes})
@@ -109,17 +99,21 @@ def _measure(programs: Path, case: Case) -> dict[str, Any]:
     return {**long, **{name: (long[name] - short[name]) / case.rounds for name in ("cpu_s", "events")}}
 
 
+def run_as_user(scenario: str, out: Path, *arguments: str) -> None:
+    """Runs a scenario by the driver, with its report. @throws BenchError"""
+    ended = subprocess.run([DRIVER, "run", ROOT / scenario, "--out", out, *arguments], capture_output=True, text=True)
+    if ended.returncode:
+        raise BenchError(f"the run of {scenario} failed: {(ended.stderr.strip().splitlines() or [''])[-1]}")
+
+
 def measure_sweep() -> dict[str, Any]:
-    """Runs a sweep as a user does, with its report. @return what it took"""
+    """Runs a sweep as a user does. @return what it took"""
     scenario, changes = SWEEP
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as folder:
-        command = [DRIVER, "run", ROOT / scenario, "--jobs", str(JOBS), "--out", Path(folder) / "sweep",
-                   *(part for key, value in changes.items() for part in ("--set", f"{key}={value}"))]
         before, began = resource.getrusage(resource.RUSAGE_CHILDREN), time.monotonic()
-        ended = subprocess.run(command, capture_output=True, text=True)
+        run_as_user(scenario, Path(folder, "sweep"), "--jobs", str(JOBS),
+                    *(part for key, value in changes.items() for part in ("--set", f"{key}={value}")))
         wall, after = time.monotonic() - began, resource.getrusage(resource.RUSAGE_CHILDREN)
-    if ended.returncode:
-        raise BenchError(f"the sweep failed: {(ended.stderr.strip().splitlines() or [''])[-1]}")
     return {"case": "a sweep", "wall_s": wall,
             "cpu_s": after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime}
 
