@@ -210,8 +210,9 @@ def make_parser() -> argparse.ArgumentParser:
     calibrate.set_defaults(command=calibrate_command)
 
     bench = commands.add_parser("bench", help="what simulating costs, beside a bare ns-3 program")
-    bench.add_argument("what", nargs="?", choices=("answer", "verification", "ledger", "scale", "python", "all"),
-                       default="all")
+    bench.add_argument("what", nargs="?", default="all",
+                       choices=("answer", "verification", "ledger", "scale", "python", "peers", "all"),
+                       help="peers: beside SimGrid too, which it installs; all: all but peers")
     bench.add_argument("--repetitions", metavar="N", type=_count, default=3)
     bench.add_argument("--out", metavar="DIR", type=_path, default=Path("results/bench"))
     bench.set_defaults(command=bench_command)
@@ -568,7 +569,7 @@ def _calibrate_broker(path: str, progress: Callable[[str, float], None]) -> None
 
 def bench_command(options: argparse.Namespace) -> int:
     """Measures what simulating costs."""
-    from . import bench, bench_answer, bench_ledger, bench_python, bench_scale
+    from . import bench, bench_answer, bench_ledger, bench_peers, bench_python, bench_scale
     from .bench_goals import BenchError
 
     if not places.DRIVER.is_file():
@@ -578,6 +579,8 @@ def bench_command(options: argparse.Namespace) -> int:
                            ("scale", bench_scale), ("python", bench_python)):
             if options.what in (name, "all"):
                 part.run(options.out, options.repetitions)
+        if options.what == "peers":
+            bench_peers.run(options.out, options.repetitions)
     except BenchError as error:
         print(f"bench: {_one_line(error)}", file=sys.stderr)
         return FAILED
