@@ -163,3 +163,18 @@ TEST(MessageAssembler, NothingComesAfterBytesThatStartNoMessage)
     EXPECT_TRUE(assembler.IsMalformed());
     EXPECT_EQ(TakeAll(assembler), std::vector<SharedBytes>{MESSAGES[0]});
 }
+
+TEST(MessageAssembler, AWholeMessageKeepsItsStorageUnlessItIsPartOfAnother)
+{
+    auto assembler = MakeAssembler();
+    const auto& whole = MESSAGES[0];
+    const auto outer = LengthFraming::Make(13, 'x').Slice(0, 4).Join(whole);
+
+    assembler.Add(whole);
+    assembler.Add(outer.Slice(0, 4));
+    assembler.Add(whole);
+
+    const auto messages = TakeAll(assembler);
+    ASSERT_EQ(messages, (std::vector<SharedBytes>{whole, outer}));
+    EXPECT_EQ(messages[0].GetHead(), whole.GetHead());
+}
