@@ -17,8 +17,9 @@ namespace iotledger
 namespace
 {
 
-// Most memory that is reserved because a prefix announces a message; more follows as bytes come.
-constexpr uint32_t MAX_RESERVED = 256 * 1024; //!< [B]
+/// A prefix may announce what never comes. So a message gets at most this many times the memory
+/// of its bytes so far.
+constexpr uint64_t GROWTH = 64;
 
 } // namespace
 
@@ -49,6 +50,10 @@ GrpcMessageReader::Add(const uint8_t* data, std::size_t size)
             }
         }
         const std::size_t part = std::min<std::size_t>(end - data, m_size - m_message.size());
+        if (m_message.size() + part > m_message.capacity())
+        {
+            m_message.reserve(std::min<uint64_t>(m_size, GROWTH * (m_message.size() + part)));
+        }
         m_message.insert(m_message.end(), data, data + part);
         data += part;
         m_added += part;
@@ -126,7 +131,6 @@ GrpcMessageReader::BeginMessage()
     }
     else
     {
-        m_message.reserve(std::min(m_size, MAX_RESERVED));
         m_begun.push_back({m_added, m_size});
     }
 }

@@ -187,6 +187,10 @@ struct Http2SessionCallbacks
         {
             return NGHTTP2_ERR_WOULDBLOCK; // the next Pull gets the frame again
         }
+        if (size == MAX_FRAME) // more of its kind follow, and the last one may pass the limit
+        {
+            out.reserve(self.m_outLimit + FRAME_HEADER + size);
+        }
         out.insert(out.end(), header, header + FRAME_HEADER);
         out.resize(out.size() + size);
         self.m_observer.Take(frame->hd.stream_id, out.data() + out.size() - size, size);

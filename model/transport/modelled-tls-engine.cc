@@ -241,12 +241,7 @@ ModelledTlsEngine::SendContent(TlsContent type, const SharedBytes& plaintext)
         m_outbox.push_back(EncodeTlsRecord(type, plaintext));
         return;
     }
-    std::vector<uint8_t> added(GetTlsProtectionSize(m_settings.version));
-    added.front() = IsTls13() ? static_cast<uint8_t>(type) : 0;
-    ByteWriter fragment(added.size() + plaintext.GetHeadSize());
-    fragment.Bytes(added.data(), added.size()).Bytes(plaintext);
-    m_outbox.push_back(
-        EncodeTlsRecord(IsTls13() ? TlsContent::APPLICATION_DATA : type, fragment.Take()));
+    m_outbox.push_back(EncodeModelledTlsRecord(m_settings.version, type, plaintext));
 }
 
 void
@@ -269,10 +264,11 @@ ModelledTlsEngine::Fail(TlsAlert alert)
 void
 ModelledTlsEngine::Flush()
 {
-    for (const auto& record : std::exchange(m_outbox, {}))
+    for (const auto& record : m_outbox)
     {
         Emit(record);
     }
+    m_outbox.clear();
 }
 
 } // namespace iotledger

@@ -239,9 +239,10 @@ TlsMessageChannel::HandleBelowClosed(CloseReason reason)
 void
 TlsMessageChannel::Run(uint64_t paidBytes)
 {
-    const auto progress = m_engine->TakeProgress();
+    auto progress = m_engine->TakeProgress();
     m_hasAllFlights = m_hasAllFlights || progress.isCompleted;
-    Pay(progress.cost, [this, progress, paidBytes] {
+    const Time cost = progress.cost;
+    Pay(cost, [this, progress = std::move(progress), paidBytes] {
         m_backlog -= paidBytes;
         Apply(progress);
         if (paidBytes > 0 && !m_hasEnded && GetBacklog() == 0)
@@ -254,8 +255,7 @@ TlsMessageChannel::Run(uint64_t paidBytes)
 void
 TlsMessageChannel::Pay(Time cost, std::function<void()> done)
 {
-    Ptr<TlsMessageChannel> self(this);
-    const auto unlessEnded = [self, done = std::move(done)] {
+    auto unlessEnded = [self = Ptr<TlsMessageChannel>(this), done = std::move(done)] {
         if (!self->m_hasEnded)
         {
             done();
@@ -263,7 +263,7 @@ TlsMessageChannel::Pay(Time cost, std::function<void()> done)
     };
     if (m_strand)
     {
-        m_strand->Submit(cost, unlessEnded);
+        m_strand->Submit(cost, std::move(unlessEnded));
     }
     else
     {

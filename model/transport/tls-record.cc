@@ -13,6 +13,23 @@ namespace ns3
 namespace iotledger
 {
 
+namespace
+{
+
+/// @return a writer that holds the header of a record with @p size bytes behind it.
+ByteWriter
+BeginRecord(TlsContent type, uint64_t size)
+{
+    constexpr uint64_t SHORT = 4096; // [B] a writer does not copy longer strings
+    ByteWriter record(TLS_RECORD_HEADER + (size < SHORT ? size : 32));
+    record.U8(static_cast<uint8_t>(type))
+        .U16(0x0303) // RFC 8446, section 5.1: whatever the version
+        .U16(static_cast<uint16_t>(size));
+    return record;
+}
+
+} // namespace
+
 std::size_t
 GetTlsProtectionSize(TlsVersion version)
 {
@@ -29,11 +46,18 @@ GetTlsRecordsSize(TlsVersion version, uint64_t bytes)
 SharedBytes
 EncodeTlsRecord(TlsContent type, const SharedBytes& fragment)
 {
-    return ByteWriter(TLS_RECORD_HEADER + fragment.GetHeadSize())
-        .U8(static_cast<uint8_t>(type))
-        .U16(0x0303) // RFC 8446, section 5.1: whatever the version
-        .U16(static_cast<uint16_t>(fragment.GetSize()))
-        .Bytes(fragment)
+    return BeginRecord(type, fragment.GetSize()).Bytes(fragment).Take();
+}
+
+SharedBytes
+EncodeModelledTlsRecord(TlsVersion version, TlsContent type, const SharedBytes& plaintext)
+{
+    const bool hidesType = version == TlsVersion::TLS_1_3;
+    const auto added = GetTlsProtectionSize(version);
+    return BeginRecord(hidesType ? TlsContent::APPLICATION_DATA : type, added + plaintext.GetSize())
+        .U8(hidesType ? static_cast<uint8_t>(type) : 0)
+        .Bytes(SharedBytes::Zeros(added - 1))
+        .Bytes(plaintext)
         .Take();
 }
 

@@ -44,6 +44,12 @@ struct TlsRecord
 /// @return @p fragment with a record header before it; a virtual zero tail stays virtual.
 SharedBytes EncodeTlsRecord(TlsContent type, const SharedBytes& fragment);
 
+/// @return a record as long as a protected one. Zeros before @p plaintext stand for what protection
+/// adds; in TLS 1.3 the first of them is @p type.
+SharedBytes EncodeModelledTlsRecord(TlsVersion version,
+                                    TlsContent type,
+                                    const SharedBytes& plaintext);
+
 /// @return the record that @p bytes starts with; empty if it is not complete.
 std::optional<TlsRecord> DecodeTlsRecord(const SharedBytes& bytes);
 
