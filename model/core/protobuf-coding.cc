@@ -215,12 +215,13 @@ ProtobufWriter::Take()
     return m_writer.Take();
 }
 
-void
-AppendProtoBytes(std::vector<uint8_t>& message, uint32_t number, const SharedBytes& value)
+SharedBytes
+JoinProtoBytes(const SharedBytes& message, uint32_t number, const SharedBytes& value)
 {
-    const auto offset = message.size();
-    message.resize(offset + GetFramedSize(value.GetSize()));
-    Put(message.data() + offset, number, value);
+    ByteWriter start;
+    WriteVarint(start.Bytes(message), number << 3 | BYTES_TYPE);
+    WriteVarint(start, value.GetSize());
+    return start.Take().Join(value);
 }
 
 void
@@ -301,6 +302,15 @@ FindProtoBytes(std::string_view message, std::initializer_list<uint32_t> path)
         message = message.substr(found->end - found->value, found->value);
     }
     return message;
+}
+
+std::optional<SharedBytes>
+ShareProtoBytes(const SharedBytes& message, std::initializer_list<uint32_t> path)
+{
+    const auto stored = message.GetZeroTail() > 0 ? SharedBytes(message.ToVector()) : message;
+    const auto* first = reinterpret_cast<const char*>(stored.GetHead());
+    const auto found = FindProtoBytes({first, stored.GetHeadSize()}, path);
+    return found ? std::optional(stored.Slice(found->data() - first, found->size())) : std::nullopt;
 }
 
 } // namespace iotledger

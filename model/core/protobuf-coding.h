@@ -59,8 +59,9 @@ class ProtobufWriter
     ByteWriter m_writer;
 };
 
-/// Appends field @p number, below 16, to a message that is stored in one piece. Internal.
-void AppendProtoBytes(std::vector<uint8_t>& message, uint32_t number, const SharedBytes& value);
+/// @return the fields of @p message, and behind them field @p number. It shares the storage of
+/// @p value, so a block is not copied however deeply it is wrapped. Internal.
+SharedBytes JoinProtoBytes(const SharedBytes& message, uint32_t number, const SharedBytes& value);
 
 /// Appends field @p number, below 16: a message with @p parts as its field 1. Internal.
 void AppendProtoRepeated(std::vector<uint8_t>& message,
@@ -107,6 +108,10 @@ std::optional<uint64_t> FindProtoNumber(std::string_view message, uint32_t numbe
 /// none. None: a message on the path is malformed, or has two.
 std::optional<std::string_view> FindProtoBytes(std::string_view message,
                                                std::initializer_list<uint32_t> path);
+
+/// @return what FindProtoBytes() finds, in the storage of @p message.
+std::optional<SharedBytes> ShareProtoBytes(const SharedBytes& message,
+                                           std::initializer_list<uint32_t> path);
 
 /** @} */
 

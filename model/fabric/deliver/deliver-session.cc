@@ -96,9 +96,7 @@ DeliverSession::Continue()
 SharedBytes
 DeliverSession::MakeResponse(const SharedBytes& block)
 {
-    std::vector<uint8_t> bytes;
-    AppendProtoBytes(bytes, fabric::DeliverResponse::kBlockFieldNumber, block);
-    return SharedBytes(std::move(bytes));
+    return JoinProtoBytes({}, fabric::DeliverResponse::kBlockFieldNumber, block);
 }
 
 void

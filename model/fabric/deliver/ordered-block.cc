@@ -83,9 +83,8 @@ OrderedBlock::Make(uint64_t number,
     header.set_number(number);
     header.set_previous_hash(previousHash.ToString());
     header.set_data_hash(block.m_dataHash.ToString());
-    const auto encoded = EncodeMessage(header);
-    std::vector<uint8_t> bytes;
-    AppendProtoBytes(bytes, fabric::Block::kHeaderFieldNumber, encoded);
+    auto bytes =
+        JoinProtoBytes({}, fabric::Block::kHeaderFieldNumber, EncodeMessage(header)).ToVector();
     AppendProtoRepeated(bytes, fabric::Block::kDataFieldNumber, envelopes);
     block.m_envelopes = envelopes;
     block.m_metadataOffset = bytes.size();
@@ -130,10 +129,9 @@ OrderedBlock
 OrderedBlock::WithMetadata(const std::vector<SharedBytes>& metadata) const
 {
     OrderedBlock block = *this;
-    std::vector<uint8_t> bytes(m_metadataOffset);
-    m_bytes.Slice(0, m_metadataOffset).CopyTo(bytes.data());
+    std::vector<uint8_t> bytes;
     AppendProtoRepeated(bytes, fabric::Block::kMetadataFieldNumber, metadata);
-    block.m_bytes = SharedBytes(std::move(bytes));
+    block.m_bytes = m_bytes.Slice(0, m_metadataOffset).Join(SharedBytes(std::move(bytes)));
     block.m_metadata = metadata;
     return block;
 }

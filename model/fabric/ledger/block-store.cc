@@ -121,9 +121,10 @@ BlockArchive::MoveToFile(Entry& entry)
     {
         m_file.reset(std::tmpfile());
     }
-    const auto bytes = entry.bytes.ToVector();
+    const auto bytes =
+        entry.bytes.GetZeroTail() > 0 ? SharedBytes(entry.bytes.ToVector()) : entry.bytes;
     if (!m_file || std::fseek(m_file.get(), static_cast<long>(m_fileBytes), SEEK_SET) != 0 ||
-        std::fwrite(bytes.data(), 1, bytes.size(), m_file.get()) != bytes.size() ||
+        std::fwrite(bytes.GetHead(), 1, entry.size, m_file.get()) != entry.size ||
         std::fflush(m_file.get()) != 0)
     {
         return false;

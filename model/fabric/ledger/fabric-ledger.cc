@@ -12,6 +12,7 @@
 
 #include "ns3/assert.h"
 #include "ns3/block-hash.h"
+#include "ns3/fabric-message.h"
 #include "ns3/ordered-envelope.h"
 #include "ns3/state-updates.h"
 
@@ -107,7 +108,7 @@ FabricLedger::Append(const fabric::Block& block, const Commit& commit)
     {
         transactions.push_back({commit.txIds[i], commit.codes[i]});
     }
-    SharedBytes bytes(block.SerializeAsString());
+    auto bytes = EncodeMessage(block);
     const auto size = bytes.GetSize();
     m_lastHash = HashBlockHeader(block.header());
     m_blocks.Append(std::move(bytes), m_lastHash, transactions);

@@ -10,6 +10,7 @@
 
 #include "ns3/fabric-message.h"
 #include "ns3/nstime.h"
+#include "ns3/protobuf-coding.h"
 #include "ns3/uinteger.h"
 
 #include <iterator>
@@ -67,10 +68,12 @@ ClusterLink::SendConsensus(const std::string& channel, const SharedBytes& raftMe
         sender.GetStream()->End({GrpcCode::CANCELLED, "send queue overflown"});
         return false;
     }
-    fabric::StepRequest request;
-    request.mutable_consensus_request()->set_channel(channel);
-    request.mutable_consensus_request()->set_payload(raftMessage.ToString());
-    sender.Send(EncodeMessage(request));
+    fabric::ConsensusRequest request;
+    request.set_channel(channel);
+    const auto filled = JoinProtoBytes(EncodeMessage(request),
+                                       fabric::ConsensusRequest::kPayloadFieldNumber,
+                                       raftMessage);
+    sender.Send(JoinProtoBytes({}, fabric::StepRequest::kConsensusRequestFieldNumber, filled));
     return true;
 }
 

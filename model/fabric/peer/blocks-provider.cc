@@ -12,6 +12,7 @@
 #include "peer-runtime.h"
 
 #include "ns3/fabric-message.h"
+#include "ns3/protobuf-coding.h"
 #include "ns3/seek-request.h"
 
 #include <algorithm>
@@ -95,32 +96,31 @@ BlocksProvider::Seek()
 void
 BlocksProvider::HandleMessage(const SharedBytes& message)
 {
-    fabric::DeliverResponse response;
-    if (!DecodeMessage(response, message) || !response.has_block())
+    const auto block = ShareProtoBytes(message, {fabric::DeliverResponse::kBlockFieldNumber});
+    if (!block || block->IsEmpty())
     {
         Fail(); // It is a status: the orderer refuses to deliver.
         return;
     }
     m_stream->SetReading(false);
-    m_intake.AddFromOrderer(EncodeMessage(response.block()),
-                            [this, stream = m_stream](bool isValid) {
-                                if (isValid)
-                                {
-                                    m_failures = 0;
-                                }
-                                if (stream != m_stream)
-                                {
-                                    return; // it has been given up since
-                                }
-                                if (isValid && IsOrdererListed())
-                                {
-                                    stream->SetReading(true);
-                                }
-                                else
-                                {
-                                    Fail();
-                                }
-                            });
+    m_intake.AddFromOrderer(*block, [this, stream = m_stream](bool isValid) {
+        if (isValid)
+        {
+            m_failures = 0;
+        }
+        if (stream != m_stream)
+        {
+            return; // it has been given up since
+        }
+        if (isValid && IsOrdererListed())
+        {
+            stream->SetReading(true);
+        }
+        else
+        {
+            Fail();
+        }
+    });
 }
 
 bool

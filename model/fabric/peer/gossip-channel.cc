@@ -11,6 +11,7 @@
 
 #include "ns3/block-hash.h"
 #include "ns3/fabric-message.h"
+#include "ns3/protobuf-coding.h"
 
 #include <cstdlib>
 
@@ -113,9 +114,10 @@ GossipChannel::Propagate(uint64_t number, const SharedBytes& block, const std::s
     {
         return; // from a peer, only new blocks are passed on
     }
-    fabric::GossipEnvelope envelope; // it is not signed, since blocks bear signatures of their own
-    envelope.set_payload(MakeData(number, block).SerializeAsString());
-    m_burst.emplace_back(EncodeMessage(envelope), source);
+    // The envelope is not signed, since blocks bear signatures of their own.
+    m_burst.emplace_back(
+        JoinProtoBytes({}, fabric::GossipEnvelope::kPayloadFieldNumber, EncodeData(number, block)),
+        source);
     if (m_burst.size() >= m_runtime.settings.propagationBurst)
     {
         Flush();
@@ -179,8 +181,7 @@ GossipChannel::AnswerPull(const fabric::GossipMessage& message) const
             const auto block = m_blocks.find(ToNumber(digest));
             if (block != m_blocks.end())
             {
-                update.add_data()->set_payload(
-                    MakeData(block->first, block->second).SerializeAsString());
+                update.add_data()->set_payload(EncodeData(block->first, block->second).ToString());
             }
         }
         return answer;
@@ -197,13 +198,16 @@ GossipChannel::MakeMessage() const
     return message;
 }
 
-fabric::GossipMessage
-GossipChannel::MakeData(uint64_t number, const SharedBytes& block) const
+SharedBytes
+GossipChannel::EncodeData(uint64_t number, const SharedBytes& block) const
 {
-    auto message = MakeMessage();
-    message.mutable_data_msg()->mutable_payload()->set_seq_num(number);
-    message.mutable_data_msg()->mutable_payload()->set_data(block.ToString());
-    return message;
+    fabric::GossipPayload numbered;
+    numbered.set_seq_num(number);
+    const auto payload =
+        JoinProtoBytes(EncodeMessage(numbered), fabric::GossipPayload::kDataFieldNumber, block);
+    return JoinProtoBytes(EncodeMessage(MakeMessage()),
+                          fabric::GossipMessage::kDataMsgFieldNumber,
+                          JoinProtoBytes({}, fabric::DataMessage::kPayloadFieldNumber, payload));
 }
 
 void

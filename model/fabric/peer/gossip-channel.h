@@ -77,7 +77,7 @@ class GossipChannel
 
   private:
     fabric::GossipMessage MakeMessage() const;
-    fabric::GossipMessage MakeData(uint64_t number, const SharedBytes& block) const;
+    SharedBytes EncodeData(uint64_t number, const SharedBytes& block) const; //!< a GossipMessage
     void Flush();
 
     const PeerRuntime& m_runtime;

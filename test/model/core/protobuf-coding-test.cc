@@ -58,13 +58,35 @@ TEST(ProtobufCoding, RefusesAMessageThatIsCutWithinAField)
 TEST(ProtobufCoding, WritesTheSameBytesInBothWaysAndKeepsZerosVirtual)
 {
     const auto zeros = SharedBytes::Zeros(300);
-    std::vector<uint8_t> stored;
-    AppendProtoBytes(stored, 2, zeros);
     const auto written = ProtobufWriter().Bytes(2, zeros).Take();
     const auto fields = ReadProtobuf(written).value_or(std::vector<ProtobufField>());
 
     EXPECT_EQ(written.Slice(0, 3).ToHex(), "12ac02");
-    EXPECT_EQ(SharedBytes(stored), written);
+    EXPECT_EQ(JoinProtoBytes({}, 2, zeros), written);
     ASSERT_EQ(fields.size(), 1U);
     EXPECT_EQ(fields[0].bytes.GetZeroTail(), 300U);
+}
+
+TEST(ProtobufCoding, AJoinedFieldFollowsTheOthersAndKeepsItsStorage)
+{
+    const SharedBytes value(std::string_view("testing"));
+
+    const auto inner = JoinProtoBytes(ProtobufWriter().Number(1, 150).Take(), 2, value);
+    const auto outer = JoinProtoBytes({}, 16, inner);
+
+    EXPECT_EQ(outer.Slice(8).GetHead(), value.GetHead());
+    EXPECT_EQ(outer.ToString(), "\x82\x01\x0c\x08\x96\x01\x12\x07testing");
+}
+
+TEST(ProtobufCoding, ASharedFieldLiesInItsMessage)
+{
+    const SharedBytes message(MakeMessage());
+    const auto zeros = SharedBytes::Zeros(300);
+
+    EXPECT_EQ(ShareProtoBytes(message, {5, 1}).value_or(zeros).GetHead(), message.GetHead() + 30);
+    EXPECT_EQ(ShareProtoBytes(message, {6}), SharedBytes());
+    EXPECT_EQ(ShareProtoBytes({}, {6}), SharedBytes());
+    EXPECT_EQ(ShareProtoBytes(JoinProtoBytes({}, 2, zeros), {2}), zeros);
+    EXPECT_EQ(ShareProtoBytes(message.Slice(0, 30), {2}), std::nullopt);
+    EXPECT_EQ(ShareProtoBytes(message.Join(message), {2}), std::nullopt);
 }
