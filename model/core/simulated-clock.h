@@ -8,7 +8,9 @@
 #define SIMULATED_CLOCK_H
 
 #include "ns3/nstime.h"
-#include "ns3/priority-queue-scheduler.h"
+#include "ns3/priority-queue-scheduler.h" // programs have it from this header
+
+#include <vector>
 
 namespace ns3
 {
@@ -19,12 +21,16 @@ namespace iotledger
  * @ingroup iot-ledger
  * @brief Keeps events in order, and tells other threads how far the simulation is.
  *
+ * The order is that of all of ns-3's schedulers. Most events are due soon after they are made, and
+ * before all timers, so a heap would take each to its top. Here they wait in a short sorted row,
+ * and the heap gets only the latest of them when the row is full.
+ *
  * ns-3's own Simulator::Now is for the thread that simulates alone. One number is written for each
  * event, and nothing is scheduled, so that a run is the same whoever looks.
  *
  *     std::cout << SimulatedClock::GetSeconds() << " s\n"; // from another thread
  */
-class SimulatedClock : public PriorityQueueScheduler
+class SimulatedClock : public Scheduler
 {
   public:
     static TypeId GetTypeId();
@@ -49,10 +55,19 @@ class SimulatedClock : public PriorityQueueScheduler
 
     SimulatedClock();
     ~SimulatedClock() override;
+
+    void Insert(const Event& event) override;
+    bool IsEmpty() const override;
+    Event PeekNext() const override;
     Event RemoveNext() override;
+    void Remove(const Event& event) override;
 
   private:
-    uint32_t m_count{0}; //!< of events so far
+    bool IsNextInRow() const;
+
+    std::vector<Event> m_row;  //!< the earliest is the last
+    std::vector<Event> m_heap; //!< the earliest is the first
+    uint32_t m_count{0};       //!< of events so far
 };
 
 } // namespace iotledger
