@@ -33,8 +33,8 @@ NS_OBJECT_ENSURE_REGISTERED(Host);
 class Host::Completion : public EventImpl
 {
   public:
-    Completion(Ptr<Host> host, Task done)
-        : m_host(std::move(host)),
+    Completion(Host* host, Task&& done)
+        : m_host(host),
           m_done(std::move(done))
     {
     }
@@ -182,7 +182,7 @@ Host::Submit(Time duration, Task done)
     const Time coreTime = GetCoreTime(duration);
     m_submitted += coreTime;
     ++m_unfinished;
-    Simulator::Schedule(Reserve(coreTime) - Simulator::Now(),
+    Simulator::Schedule(Reserve(coreTime),
                         Ptr<EventImpl>(Create<Completion>(this, std::move(done))));
     ReportUtilization();
 }
@@ -199,10 +199,12 @@ Host::Reserve(Time duration)
     {
         std::pop_heap(m_freeAt.begin(), m_freeAt.end(), std::greater<>());
     }
-    m_freeAt.back() = std::max(now, m_freeAt.back()) + duration;
-    const Time end = m_freeAt.back();
-    std::push_heap(m_freeAt.begin(), m_freeAt.end(), std::greater<>());
-    return end;
+    const Time end = m_freeAt.back() = std::max(now, m_freeAt.back()) + duration;
+    if (m_freeAt.size() > 1)
+    {
+        std::push_heap(m_freeAt.begin(), m_freeAt.end(), std::greater<>());
+    }
+    return end - now;
 }
 
 void

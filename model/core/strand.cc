@@ -79,18 +79,18 @@ Strand::Submit(Time duration, Executor::Task done)
     }
     else
     {
-        Start({duration, std::move(done)});
+        Start(duration, std::move(done));
     }
 }
 
 void
-Strand::Start(Work work)
+Strand::Start(Time duration, Executor::Task&& done)
 {
     NS_ABORT_MSG_IF(!m_executor, "Strand: attribute Executor must be set before work is submitted");
     m_busy = true;
     m_started = Simulator::Now();
-    m_done = std::move(work.done);
-    m_executor->Submit(work.duration, [strand = Ptr<Strand>(this)] { strand->Finish(); });
+    m_done.swap(done);
+    m_executor->Submit(duration, [this] { Finish(); }); // see m_isBound
 }
 
 void
@@ -112,7 +112,7 @@ Strand::Finish()
         Work next = std::move(m_queue.front());
         m_queue.pop_front();
         GetLoad().wait -= next.duration;
-        Start(std::move(next));
+        Start(next.duration, std::move(next.done));
     }
 }
 

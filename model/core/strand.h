@@ -63,7 +63,7 @@ class Strand : public Object
     };
 
     void SetExecutor(Ptr<Executor> executor);
-    void Start(Work work);
+    void Start(Time duration, Executor::Task&& done);
     void Finish();
     ResourceLoad& GetLoad(); //!< @return its entry at the executor
     void DropCallbacks();    //!< drops the callbacks, which may own objects that own this one
@@ -74,7 +74,7 @@ class Strand : public Object
     Time m_started;                //!< the running task
     uint32_t m_number{UINT32_MAX}; //!< of its ResourceLoad; this value: it has none yet
     bool m_busy{false};
-    bool m_isBound{false}; //!< whether Simulator::Destroy will call DropCallbacks
+    bool m_isBound{false}; //!< Simulator::Destroy calls DropCallbacks; until then this lives
 };
 
 } // namespace iotledger
