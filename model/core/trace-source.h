@@ -9,7 +9,7 @@
 
 #include "ns3/traced-callback.h" // programs have it from the headers that include this one
 
-#include <list>
+#include <forward_list>
 #include <optional>
 #include <string>
 #include <typeinfo>
@@ -40,7 +40,9 @@ class TraceSinks
              std::optional<std::string> path);
     void Remove(const CallbackBase& callback, const std::optional<std::string>& path);
 
-    std::list<Sink> m_sinks; //!< a list, as a callback may connect others while it is called
+    /// Most sources have one sink at most, without a path. It needs no memory of its own.
+    Ptr<const CallbackImplBase> m_first;
+    std::forward_list<Sink> m_sinks; //!< the others: a callback may connect more while it is called
 };
 
 /**
@@ -79,6 +81,10 @@ class TraceSource : public TraceSinks
 
     void operator()(Ts... arguments) const
     {
+        if (m_first)
+        {
+            (*static_cast<const Plain*>(PeekPointer(m_first)))(arguments...);
+        }
         for (const Sink& sink : m_sinks)
         {
             const CallbackImplBase* callback = PeekPointer(sink.callback);
