@@ -32,10 +32,13 @@ ByteWriter::StoreTail()
     m_zeros = 0;
 }
 
-ByteWriter&
+inline ByteWriter&
 ByteWriter::BigEndian(uint64_t value, std::size_t size)
 {
-    StoreTail();
+    if (m_zeros > 0 || !m_shared.IsEmpty())
+    {
+        StoreTail();
+    }
     for (std::size_t left = size; left > 0; --left)
     {
         m_bytes.push_back(static_cast<uint8_t>(value >> (8 * (left - 1))));
@@ -104,11 +107,15 @@ ByteWriter::Bytes(const SharedBytes& bytes)
 SharedBytes
 ByteWriter::Take()
 {
-    SharedBytes bytes = SharedBytes(std::move(m_bytes));
-    bytes = m_shared.IsEmpty() ? bytes.WithZeros(m_zeros) : bytes.Join(m_shared.WithZeros(m_zeros));
-    m_bytes = {};
-    m_shared = {};
-    m_zeros = 0;
+    SharedBytes bytes(std::exchange(m_bytes, {}));
+    if (!m_shared.IsEmpty())
+    {
+        bytes = bytes.Join(std::exchange(m_shared, {}).WithZeros(std::exchange(m_zeros, 0)));
+    }
+    else if (m_zeros > 0)
+    {
+        bytes = bytes.WithZeros(std::exchange(m_zeros, 0));
+    }
     return bytes;
 }
 
@@ -130,42 +137,35 @@ ByteReader::Advance(uint64_t size)
     return true;
 }
 
-uint64_t
-ByteReader::BigEndian(std::size_t size)
+template <typename Integer>
+Integer
+ByteReader::BigEndian()
 {
-    uint64_t value = 0;
-    if (Advance(size))
-    {
-        for (uint64_t offset = m_offset - size; offset < m_offset; ++offset)
-        {
-            value = value << 8 | m_bytes[offset];
-        }
-    }
-    return value;
+    return Advance(sizeof(Integer)) ? m_bytes.GetInteger<Integer>(m_offset - sizeof(Integer)) : 0;
 }
 
 uint8_t
 ByteReader::U8()
 {
-    return static_cast<uint8_t>(BigEndian(sizeof(uint8_t)));
+    return BigEndian<uint8_t>();
 }
 
 uint16_t
 ByteReader::U16()
 {
-    return static_cast<uint16_t>(BigEndian(sizeof(uint16_t)));
+    return BigEndian<uint16_t>();
 }
 
 uint32_t
 ByteReader::U32()
 {
-    return static_cast<uint32_t>(BigEndian(sizeof(uint32_t)));
+    return BigEndian<uint32_t>();
 }
 
 uint64_t
 ByteReader::U64()
 {
-    return BigEndian(sizeof(uint64_t));
+    return BigEndian<uint64_t>();
 }
 
 SharedBytes

@@ -78,7 +78,8 @@ class ByteReader
 
   private:
     bool Advance(uint64_t size); //!< @return whether @p size bytes remained; moves past them
-    uint64_t BigEndian(std::size_t size);
+    template <typename Integer>
+    Integer BigEndian();
 
     SharedBytes m_bytes;
     uint64_t m_offset{0};

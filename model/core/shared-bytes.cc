@@ -83,6 +83,17 @@ SharedBytes::GetUnstored(uint64_t offset) const
     return offset < first.GetSize() ? first[offset] : second[offset - first.GetSize()];
 }
 
+uint64_t
+SharedBytes::GetUnstored(uint64_t offset, std::size_t size) const
+{
+    uint64_t value = 0;
+    for (std::size_t i = 0; offset < GetSize() && size <= GetSize() - offset && i < size; ++i)
+    {
+        value = value << 8 | (*this)[offset + i];
+    }
+    return value;
+}
+
 SharedBytes::Joined&
 SharedBytes::GetJoined() const
 {
@@ -160,10 +171,8 @@ SharedBytes::ToVector() const
 std::string
 SharedBytes::ToString() const
 {
-    std::string text;
-    text.reserve(GetSize());
-    text.assign(reinterpret_cast<const char*>(GetHead()), GetHeadSize());
-    text.resize(GetSize());
+    std::string text(GetSize(), 0);
+    std::copy_n(GetHead(), GetHeadSize(), reinterpret_cast<uint8_t*>(text.data()));
     return text;
 }
 

@@ -64,6 +64,10 @@ class SharedBytes
     /// @param offset less than GetSize()
     uint8_t operator[](uint64_t offset) const;
 
+    /// @return the unsigned integer at @p offset, in network byte order; 0 if the bytes end in it.
+    template <typename Integer>
+    Integer GetInteger(uint64_t offset) const;
+
     /// @return the bytes [offset, offset + length), clipped to the end; shares the head's storage.
     SharedBytes Slice(uint64_t offset, uint64_t length = UINT64_MAX) const;
 
@@ -80,6 +84,7 @@ class SharedBytes
     struct Joined;
 
     uint8_t GetUnstored(uint64_t offset) const; //!< @return a byte behind the stored ones
+    uint64_t GetUnstored(uint64_t offset, std::size_t size) const; //!< as GetInteger
     bool IsJoined() const;
     Joined& GetJoined() const; //!< if it is
     void Gather() const;       //!< stores joined strings as one, for all copies
@@ -144,6 +149,24 @@ SharedBytes::operator[](uint64_t offset) const
 {
     NS_ASSERT_MSG(offset < GetSize(), "offset " << offset << " in " << GetSize() << " bytes");
     return offset < m_headSize ? m_head.get()[offset] : GetUnstored(offset);
+}
+
+template <typename Integer>
+inline Integer
+SharedBytes::GetInteger(uint64_t offset) const
+{
+    if (offset >= m_headSize || m_headSize - offset < sizeof(Integer))
+    {
+        return static_cast<Integer>(GetUnstored(offset, sizeof(Integer)));
+    }
+    const uint8_t* bytes = m_head.get() + offset;
+    Integer value = 0;
+#pragma GCC unroll 8 // the compiler then reads all at once
+    for (std::size_t i = 0; i < sizeof(Integer); ++i)
+    {
+        value = static_cast<Integer>(value << 8 | bytes[i]);
+    }
+    return value;
 }
 
 } // namespace iotledger

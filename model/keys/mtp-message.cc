@@ -206,18 +206,6 @@ ReadMessage(ByteReader& reader)
     return std::nullopt;
 }
 
-/// @return 0 if @p payload ends before
-uint32_t
-PeekU32(const SharedBytes& payload, uint64_t offset)
-{
-    if (payload.GetSize() < offset + 4)
-    {
-        return 0;
-    }
-    return (uint32_t(payload[offset]) << 24) | (uint32_t(payload[offset + 1]) << 16) |
-           (uint32_t(payload[offset + 2]) << 8) | payload[offset + 3];
-}
-
 } // namespace
 
 SharedBytes
@@ -248,7 +236,9 @@ PeekMtp(const SharedBytes& payload)
     {
         return std::nullopt;
     }
-    return MtpHeading{static_cast<Kind>(payload[0]), PeekU32(payload, 1), PeekU32(payload, 5)};
+    return MtpHeading{static_cast<Kind>(payload[0]),
+                      payload.GetInteger<uint32_t>(1),
+                      payload.GetInteger<uint32_t>(5)};
 }
 
 void

@@ -18,17 +18,24 @@ namespace iotledger
 namespace
 {
 
-/// @return a hash that identifies @p message by its size and its beginning, where MTP and SSCP say
-/// what a message is part of. It is FNV-1a (draft-eastlake-fnv, section 2).
+/// @return a hash that identifies @p message by its size and its first 16 bytes, where MTP and SSCP
+/// say what a message is part of.
 uint64_t
 Digest(const SharedBytes& message)
 {
-    constexpr uint64_t BEGINNING = 16; // [B]
-    constexpr uint64_t PRIME = 0x100000001b3;
-    uint64_t digest = 0xcbf29ce484222325 ^ message.GetSize();
-    for (uint64_t i = 0; i < std::min(message.GetSize(), BEGINNING); ++i)
+    constexpr uint64_t SPREAD = 0x9e3779b97f4a7c15; // 2^64 divided by the golden ratio
+    const uint64_t size = message.GetSize();
+    uint64_t digest = size;
+    const auto add = [&digest](uint64_t part) { digest = (digest ^ digest >> 32) * SPREAD + part; };
+    if (size >= 8)
     {
-        digest = (digest ^ message[i]) * PRIME;
+        add(message.GetInteger<uint64_t>(0));
+        add(message.GetInteger<uint64_t>(std::min<uint64_t>(size, 16) - 8));
+        return digest;
+    }
+    for (uint64_t i = 0; i < size; ++i)
+    {
+        add(message[i]);
     }
     return digest;
 }

@@ -165,3 +165,14 @@ TEST(SharedBytes, HasTwoHexadecimalDigitsForEachByte)
     EXPECT_EQ(SharedBytes("\x01\xaf~").WithZeros(1).ToHex(), "01af7e00");
     EXPECT_EQ(SharedBytes().ToHex(), "");
 }
+
+TEST(SharedBytes, ReadsIntegersHoweverTheyAreStored)
+{
+    for (const auto& bytes : AbcAndFourZeros())
+    {
+        EXPECT_EQ(bytes.GetInteger<uint16_t>(0), 0x6162);
+        EXPECT_EQ(bytes.GetInteger<uint32_t>(1), 0x62630000U);
+        EXPECT_EQ(bytes.GetInteger<uint64_t>(0), 0U); // one byte is missing
+        EXPECT_EQ(bytes.GetInteger<uint16_t>(UINT64_MAX), 0);
+    }
+}
