@@ -72,6 +72,7 @@ TopicOperationTracker::Watch(Ptr<MqttBroker> broker)
 void
 TopicOperationTracker::Watch(Ptr<SscpRegistry> registry)
 {
+    m_hasTopics = true;
     using Text = const std::string&;
     const auto connect = [&registry](const char* trace, const auto& sink) {
         registry->TraceConnectWithoutContext(trace, sink);
@@ -101,6 +102,7 @@ TopicOperationTracker::Watch(Ptr<SscpRegistry> registry)
 void
 TopicOperationTracker::Watch(Ptr<SscpDevice> device)
 {
+    m_hasTopics = true;
     m_deviceHandlers.Connect(device);
     m_mtpHandlers.Connect(device->GetMtp());
 }
@@ -124,15 +126,21 @@ TopicOperationTracker::TakeUnfinished()
 
 // Messages under way
 
+std::optional<SscpMessage>
+TopicOperationTracker::Read(const MqttPublish& publish) const
+{
+    return m_hasTopics ? DecodeSscp(publish.payload) : std::nullopt;
+}
+
 void
 TopicOperationTracker::HandleBrokerReceived(const std::string& clientId,
                                             const MqttPublish& publish,
                                             uint32_t packetBytes,
                                             Time arrived)
 {
-    const uint32_t device = mtptopic::GetClient(clientId);
-    const auto message = DecodeSscp(publish.payload);
-    if (device == 0 || device > m_devices || !message)
+    const auto message = Read(publish);
+    const uint32_t device = message ? mtptopic::GetClient(clientId) : 0;
+    if (device == 0 || device > m_devices)
     {
         return;
     }
@@ -156,9 +164,9 @@ TopicOperationTracker::HandleBrokerDelivered(const std::string& clientId,
                                              const MqttPublish& publish,
                                              uint32_t packetBytes)
 {
-    const uint32_t device = mtptopic::GetClient(clientId);
-    const auto message = DecodeSscp(publish.payload);
-    if (device == 0 || device > m_devices || !message)
+    const auto message = Read(publish);
+    const uint32_t device = message ? mtptopic::GetClient(clientId) : 0;
+    if (device == 0 || device > m_devices)
     {
         return;
     }

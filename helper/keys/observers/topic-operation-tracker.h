@@ -117,9 +117,12 @@ class TopicOperationTracker
     void HandleTaken(uint32_t device, const MqttPublish& publish);
     void HandleRegistrationStarted(uint32_t device, const std::string& name);
 
+    /// @return what the broker has read or delivered, if it is a message of SSCP.
+    std::optional<SscpMessage> Read(const MqttPublish& publish) const;
     uint64_t* FindBytes(const MqttPublish& publish, const SscpMessage& message);
 
     uint32_t m_devices;
+    bool m_hasTopics{false}; //!< somebody who speaks SSCP is watched; else nothing is decoded
     KeyOperationFeed& m_feed;
     EventLog& m_events;
     WireSize m_wireSize{[](uint64_t bytes) { return bytes; }}; //!< of an MQTT packet

@@ -6,6 +6,8 @@
 
 #include "verification-records.h"
 
+#include <algorithm>
+
 namespace ns3
 {
 namespace iotledger
@@ -33,9 +35,7 @@ VerificationRecords::ReachBroker(const Key& key, uint32_t witness, MessageHop ho
     }
     else if (verification)
     {
-        auto& ways = verification->ways[witness];
-        ways.question = hop;
-        ways.asked = true;
+        verification->questions.push_back({witness, hop});
     }
 }
 
@@ -44,7 +44,7 @@ VerificationRecords::ReachWitness(const Key& key, uint32_t witness, MessageHop h
 {
     if (auto* verification = m_open.Find(key))
     {
-        verification->ways[witness].request = hop;
+        verification->requests.push_back({witness, hop});
     }
 }
 
@@ -53,7 +53,7 @@ VerificationRecords::AnswerBroker(const Key& key, uint32_t witness, MessageHop h
 {
     if (auto* verification = m_open.Find(key))
     {
-        verification->ways[witness].answer = hop;
+        verification->answers.push_back({witness, hop});
     }
 }
 
@@ -70,12 +70,16 @@ VerificationRecords::Compile(const Key& key, uint32_t responder, MessageHop hop)
 std::vector<MessageHop>
 VerificationRecords::Verification::GetHops(uint32_t responder) const
 {
-    const auto found = ways.find(responder);
-    const auto way = found == ways.end() ? Ways() : found->second;
-    const auto& asked = way.asked ? way.question : question;
+    const auto findLatest = [responder](const std::vector<Way>& ways, const MessageHop& otherwise) {
+        const auto isIts = [responder](const Way& way) { return way.witness == responder; };
+        const auto found = std::find_if(ways.rbegin(), ways.rend(), isIts);
+        return found == ways.rend() ? otherwise : found->hop;
+    };
+    const MessageHop asked = findLatest(questions, question);
+    const MessageHop answer = findLatest(answers, {});
     // A broker that answers in a device's name does so before that device's own answer has come.
-    const bool answered = !way.answer.came.IsZero() && way.answer.came <= last.left;
-    return answered ? std::vector<MessageHop>{asked, way.request, way.answer, last}
+    const bool answered = !answer.came.IsZero() && answer.came <= last.left;
+    return answered ? std::vector<MessageHop>{asked, findLatest(requests, {}), answer, last}
                     : std::vector<MessageHop>{asked, last};
 }
 

@@ -11,7 +11,6 @@
 #include "ns3/open-key-operations.h"
 #include "ns3/verification-strategy.h"
 
-#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -56,20 +55,20 @@ class VerificationRecords
     }
 
   private:
-    /// The ways of a question and its answer.
-    struct Ways
+    /// The way of a message that concerns one witness.
+    struct Way
     {
-        MessageHop question; //!< sender to broker, if it was for this witness alone
-        MessageHop request;  //!< broker to witness
-        MessageHop answer;   //!< witness to broker
-        bool asked{false};   //!< question is set
+        uint32_t witness;
+        MessageHop hop;
     };
 
     struct Verification
     {
         KeyOperation row;
-        MessageHop question;                     //!< sender to broker, if it was for all
-        std::unordered_map<uint32_t, Ways> ways; //!< by witness; never iterated
+        MessageHop question;        //!< sender to broker, if it was for all
+        std::vector<Way> questions; //!< sender to broker, if each was for one witness alone
+        std::vector<Way> requests;  //!< broker to witness
+        std::vector<Way> answers;   //!< witness to broker
         MessageHop last;                         //!< broker to sender: the answer compiled last
         std::optional<uint32_t> lastResponder;
 
