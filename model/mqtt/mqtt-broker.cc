@@ -1026,9 +1026,9 @@ bool
 MqttBroker::MayWrite(const MqttSession& session, const std::string& topic) const
 {
     // As in mosquitto, a bridge may say there whether it is connected.
-    const bool isReserved = (topic.compare(0, 4, "$SYS") == 0 &&
+    const bool isReserved = (std::string_view(topic).substr(0, 4) == "$SYS" &&
                              !MqttTopicMatches("$SYS/broker/connection/+/state", topic)) ||
-                            topic.compare(0, 7, "$share/") == 0;
+                            IsMarkedAsShared(topic);
     return !isReserved &&
            (!m_access || m_access->MayWrite(session.clientId, session.userName, topic));
 }

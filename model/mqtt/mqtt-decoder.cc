@@ -135,7 +135,8 @@ DecodeConnack(MqttBodyReader& body)
 MqttPacket
 DecodePublish(MqttBodyReader& body)
 {
-    MqttPublish packet;
+    MqttPacket decoded(std::in_place_type<MqttPublish>);
+    auto& packet = std::get<MqttPublish>(decoded);
     packet.retain = body.GetFlags() & 0x01;
     packet.qos = body.GetFlags() >> 1 & 0x03;
     packet.dup = body.GetFlags() & 0x08;
@@ -143,8 +144,10 @@ DecodePublish(MqttBodyReader& body)
     body.Require(!packet.dup || packet.qos > 0, "DUP with QoS 0 [MQTT-3.3.1-2]");
     packet.topic = body.RawText();
     const bool hasName = !body.IsV5() || !packet.topic.empty();
-    body.RequireIfRead(IsMqttString(packet.topic), "the topic is not UTF-8 [MQTT-3.3.2-1]");
-    body.RequireIfRead(!hasName || IsMqttTopicName(packet.topic),
+    const bool isName = IsMqttTopicName(packet.topic);
+    body.RequireIfRead(isName || IsMqttString(packet.topic),
+                       "the topic is not UTF-8 [MQTT-3.3.2-1]");
+    body.RequireIfRead(!hasName || isName,
                        "not a topic name [MQTT-3.3.2-2, MQTT-4.7.3-1, -2]",
                        MqttReasonCode::PROTOCOL_ERROR);
     packet.packetId = packet.qos > 0 ? body.PacketId() : 0;
@@ -156,7 +159,7 @@ DecodePublish(MqttBodyReader& body)
                            MqttReasonCode::PROTOCOL_ERROR);
     }
     packet.payload = body.Rest();
-    return packet;
+    return decoded;
 }
 
 /// 3.4 to 3.7: PUBACK, PUBREC, PUBREL, PUBCOMP.
@@ -364,18 +367,36 @@ constexpr std::array<PacketRow, 16> PACKETS{{
 std::size_t
 MeasureHeader(const SharedBytes& bytes)
 {
-    std::array<uint8_t, MqttFraming::HEADER_LIMIT> start;
-    const std::size_t size = std::min<uint64_t>(bytes.GetSize(), start.size());
-    bytes.Slice(0, size).CopyTo(start.data());
-    const auto extent = MqttFraming().Measure(start.data(), size);
-    if (extent.verdict != MessageFraming::Verdict::KNOWN || extent.size != bytes.GetSize())
+    std::array<uint8_t, MqttFraming::HEADER_LIMIT> start{};
+    std::size_t size = 0;
+    while (size < std::min<uint64_t>(bytes.GetSize(), start.size()) &&
+           (size < 2 || (start[size - 1] & 0x80) != 0))
     {
-        return 0;
+        start[size] = bytes[size];
+        ++size;
     }
-    return 2 + std::distance(start.begin() + 1,
-                             std::find_if(start.begin() + 1, start.end(), [](uint8_t byte) {
-                                 return (byte & 0x80) == 0;
-                             }));
+    const auto extent = MqttFraming().Measure(start.data(), size);
+    const bool isKnown = extent.verdict == MessageFraming::Verdict::KNOWN;
+    return isKnown && extent.size == bytes.GetSize() ? size : 0;
+}
+
+/// @return the packet behind a fixed header that is in order. @param header [B] its size
+std::optional<MqttPacket>
+DecodeBody(const SharedBytes& bytes, std::size_t header, MqttVersion version, MqttFault* fault)
+{
+    MqttBodyReader body(bytes.Slice(header), bytes[0] & 0x0f, version);
+    std::optional<MqttPacket> packet = PACKETS[bytes[0] >> 4].decode(body);
+    body.Require(!body.IsV5() || header == 2 || bytes[header - 1] != 0,
+                 "a remaining length longer than it need be [MQTT-1.5.5-1]");
+    if (const auto found = body.Judge(); !found.rule.empty())
+    {
+        packet.reset();
+        if (fault)
+        {
+            *fault = found;
+        }
+    }
+    return packet; // the only return, so that the packet is not moved
 }
 
 } // namespace
@@ -413,15 +434,7 @@ MqttCodec::Decode(const SharedBytes& bytes, MqttVersion version, MqttFault* faul
         return refuse({MqttReasonCode::MALFORMED_PACKET,
                        "reserved flags of the fixed header [MQTT-2.1.3-1]"});
     }
-    MqttBodyReader body(bytes.Slice(header), flags, version);
-    std::optional<MqttPacket> packet = row.decode(body);
-    body.Require(!body.IsV5() || header == 2 || bytes[header - 1] != 0,
-                 "a remaining length longer than it need be [MQTT-1.5.5-1]");
-    if (const auto found = body.Judge(); !found.rule.empty())
-    {
-        return refuse(found);
-    }
-    return packet;
+    return DecodeBody(bytes, header, version, fault);
 }
 
 } // namespace iotledger

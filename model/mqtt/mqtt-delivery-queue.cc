@@ -30,9 +30,8 @@ SetProperties(MqttPublish& publish,
               int64_t remaining)
 {
     const auto& original = message.publish.properties;
-    if (recipient.identifiers.empty() && original.IsEmpty())
+    if (recipient.identifiers.empty() && original.IsEmpty() && publish.properties.IsEmpty())
     {
-        publish.properties = {};
         return;
     }
     MqttProperties properties;
@@ -56,6 +55,16 @@ SetProperties(MqttPublish& publish,
 
 } // namespace
 
+MqttDeliveryQueue::FanOut::FanOut(MqttMessagePtr what,
+                                  std::vector<MqttRecipient> whom,
+                                  DoneCallback afterwards)
+    : message(std::move(what)),
+      publish(message->publish),
+      recipients(std::move(whom)),
+      done(std::move(afterwards))
+{
+}
+
 MqttDeliveryQueue::MqttDeliveryQueue(const MqttSessions& sessions, Handlers handlers)
     : m_sessions(sessions),
       m_handlers(std::move(handlers))
@@ -69,13 +78,7 @@ MqttDeliveryQueue::Add(MqttMessagePtr message,
 {
     if (!recipients.empty() || done)
     {
-        MqttPublish publish = message->publish;
-        m_fanOuts.push_back({std::move(message),
-                             std::move(publish),
-                             std::move(recipients),
-                             0,
-                             std::move(done),
-                             {}});
+        m_fanOuts.emplace_back(std::move(message), std::move(recipients), std::move(done));
     }
 }
 
@@ -94,9 +97,9 @@ MqttDeliveryQueue::Add(MqttSlotId session, MqttDelivery delivery)
                             delivery.packetId,
                             std::move(delivery.identifiers),
                             connection->id};
-    MqttPublish publish = delivery.message->publish;
-    m_numbered.push_back(
-        {std::move(delivery.message), std::move(publish), {std::move(recipient)}, 0, nullptr, {}});
+    m_numbered.emplace_back(std::move(delivery.message),
+                            std::vector{std::move(recipient)},
+                            nullptr);
 }
 
 void

@@ -84,10 +84,12 @@ class MqttDeliveryQueue
     /// A message and its recipients.
     struct FanOut
     {
+        FanOut(MqttMessagePtr what, std::vector<MqttRecipient> whom, DoneCallback afterwards);
+
         MqttMessagePtr message;
         MqttPublish publish; //!< as the current recipient gets it
         std::vector<MqttRecipient> recipients;
-        std::size_t next;
+        std::size_t next{0};
         DoneCallback done;
         std::array<SharedBytes, 4> shared; //!< QoS 0, by version and RETAIN flag
     };

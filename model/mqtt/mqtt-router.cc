@@ -156,7 +156,7 @@ MqttRouter::Route(const MqttMessagePtr& message,
         publisher,
         [this](uint32_t slot) { return m_sessions.GetAt(slot)->connection; },
         [this](uint32_t slot) { return !m_sessions.GetAt(slot)->isV5; });
-    std::vector<std::vector<MqttRecipient>> recipients(1); // by event loop
+    auto& recipients = m_recipients;
     recipients.front().reserve(matches.size());
     uint32_t count = 0;
     for (auto& match : matches)
@@ -168,7 +168,7 @@ MqttRouter::Route(const MqttMessagePtr& message,
             continue;
         }
         // As in mosquitto, even if the session may not read it.
-        count += session.clientId.compare(0, counted.size(), counted) == 0 ? 1 : 0;
+        count += std::string_view(session.clientId).substr(0, counted.size()) == counted ? 1 : 0;
         if (!m_handlers.mayRead(session, publish.topic))
         {
             continue;
@@ -179,7 +179,7 @@ MqttRouter::Route(const MqttMessagePtr& message,
     }
     for (uint32_t loop = 0; loop < recipients.size(); ++loop)
     {
-        m_handlers.deliver(loop, message, std::move(recipients[loop]));
+        m_handlers.deliver(loop, message, std::exchange(recipients[loop], {}));
     }
     return count;
 }

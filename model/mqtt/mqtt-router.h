@@ -113,6 +113,8 @@ class MqttRouter
   private:
     const MqttSessions& m_sessions;
     Handlers m_handlers;
+    /// Those of the message that is being routed, by event loop.
+    std::vector<std::vector<MqttRecipient>> m_recipients{1};
     MqttSubscriptions m_subscriptions; //!< subscribers are slots of m_sessions
     MqttRetainedStore m_retained;
     MqttTopicTree m_plugInFilters; //!< subscribers are indices of m_plugIns

@@ -52,6 +52,12 @@ MqttServerReader::Read(const SharedBytes& bytes, const MqttServerLimits& limits,
         fault = {MqttReasonCode::PROTOCOL_ERROR, "a second CONNECT [MQTT-3.1.0-2]"};
         return std::nullopt;
     }
+    return Decode(bytes, limits, fault);
+}
+
+std::optional<MqttPacket>
+MqttServerReader::Decode(const SharedBytes& bytes, const MqttServerLimits& limits, MqttFault& fault)
+{
     auto packet = MqttCodec::Decode(m_isVersion31 ? WithoutDup(bytes) : bytes, m_version, &fault);
     if (packet)
     {
@@ -59,7 +65,11 @@ MqttServerReader::Read(const SharedBytes& bytes, const MqttServerLimits& limits,
         m_isVersion31 = connect ? connect->isVersion31 : m_isVersion31;
         fault = Check(*packet, limits);
     }
-    return fault.rule.empty() ? std::move(packet) : std::nullopt;
+    if (!fault.rule.empty())
+    {
+        packet.reset();
+    }
+    return packet;
 }
 
 void

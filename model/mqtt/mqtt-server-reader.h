@@ -45,6 +45,9 @@ class MqttServerReader
     MqttVersion GetVersion() const;
 
   private:
+    std::optional<MqttPacket> Decode(const SharedBytes& bytes,
+                                     const MqttServerLimits& limits,
+                                     MqttFault& fault);
     MqttFault Check(MqttPacket& packet, const MqttServerLimits& limits);
     MqttFault CheckPublish(MqttPublish& publish, const MqttServerLimits& limits);
     MqttFault ResolveAlias(MqttPublish& publish, const MqttServerLimits& limits);

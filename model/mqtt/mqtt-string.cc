@@ -70,8 +70,12 @@ IsMqttString(std::string_view text)
 bool
 IsMqttTopicName(std::string_view text)
 {
-    return !text.empty() && text.find('+') == std::string_view::npos &&
-           text.find('#') == std::string_view::npos && IsMqttString(text);
+    const auto isPlain = [](char c) { return c > '+' && c <= '~'; }; // most names have no others
+    const auto rest =
+        text.substr(std::find_if_not(text.begin(), text.end(), isPlain) - text.begin());
+    return !text.empty() && text.size() <= MAX_SIZE &&
+           (rest.empty() || (rest.find('+') == std::string_view::npos &&
+                             rest.find('#') == std::string_view::npos && IsMqttString(rest)));
 }
 
 bool

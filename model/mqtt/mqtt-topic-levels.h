@@ -24,6 +24,11 @@ class MqttTopicLevels
     static constexpr std::string_view ANY = "+";           //!< 4.7.1.3: any one level
     static constexpr std::string_view ANY_REMAINING = "#"; //!< 4.7.1.2: any levels, none included
 
+    static bool IsWildcard(std::string_view level)
+    {
+        return level == ANY || level == ANY_REMAINING;
+    }
+
     explicit MqttTopicLevels(std::string_view text)
         : m_rest(text)
     {

@@ -46,6 +46,7 @@ MqttTopicTree::GetOrAddChild(Node& node, std::string_view level)
     child.level = level;
     child.parent = &node;
     node.children.emplace(child.level, &child);
+    node.wildcards += MqttTopicLevels::IsWildcard(level) ? 1 : 0;
     return child;
 }
 
@@ -160,55 +161,55 @@ MqttTopicTree::Remove(const Place& place)
     {
         Node* parent = empty->parent;
         parent->children.erase(empty->level);
+        parent->wildcards -= MqttTopicLevels::IsWildcard(empty->level) ? 1 : 0;
         m_free.push_back(empty);
         empty = parent;
     }
 }
 
-std::vector<const MqttTopicTree::Node*>
+const std::vector<const MqttTopicTree::Node*>&
 MqttTopicTree::FindFilters(std::string_view topic) const
 {
     /// A node that the search has reached, and the levels of the topic that come after it.
     struct Branch
     {
-        const Node* node;
+        const Node* node; // null: no filter goes this way
         MqttTopicLevels rest;
         bool isFound; // a filter ends here
     };
 
-    std::vector<const Node*> found;
-    std::vector<Branch> branches{{&m_nodes.front(), MqttTopicLevels(topic), false}};
-    const auto visit = [&branches](const Node* node, const MqttTopicLevels& rest, bool isFound) {
+    std::vector<Branch> wildcards; // a stack: the last branch is searched first
+    const auto follow = [&](Branch branch) {
+        auto& [node, rest, isFound] = branch;
+        while (node && !isFound && rest.HasNext())
+        {
+            const std::string_view level = rest.Next();
+            // 4.7.2: a filter that starts with a wildcard matches no topic that starts with $.
+            if (node->wildcards > 0 && (node->parent || topic.front() != '$'))
+            {
+                wildcards.push_back({FindChild(*node, MqttTopicLevels::ANY_REMAINING), rest, true});
+                wildcards.push_back({FindChild(*node, MqttTopicLevels::ANY), rest, false});
+            }
+            node = FindChild(*node, level);
+        }
         if (node)
         {
-            branches.push_back({node, rest, isFound});
+            m_found.push_back(node);
+        }
+        if (node && !isFound && node->wildcards > 0) // 4.7.1.2: # includes the parent level
+        {
+            wildcards.push_back({FindChild(*node, MqttTopicLevels::ANY_REMAINING), rest, true});
         }
     };
-    // 4.7.2: a filter that starts with a wildcard does not match a topic that starts with $.
-    bool allowsWildcard = topic.front() != '$';
-    while (!branches.empty())
+    m_found.clear();
+    follow({&m_nodes.front(), MqttTopicLevels(topic), false});
+    while (!wildcards.empty())
     {
-        Branch branch = branches.back();
-        branches.pop_back();
-        if (branch.isFound || !branch.rest.HasNext())
-        {
-            found.push_back(branch.node);
-            if (!branch.isFound) // 4.7.1.2: # includes the parent level
-            {
-                visit(FindChild(*branch.node, MqttTopicLevels::ANY_REMAINING), branch.rest, true);
-            }
-            continue;
-        }
-        const std::string_view level = branch.rest.Next();
-        if (allowsWildcard) // a stack: the last branch is searched first
-        {
-            visit(FindChild(*branch.node, MqttTopicLevels::ANY_REMAINING), branch.rest, true);
-            visit(FindChild(*branch.node, MqttTopicLevels::ANY), branch.rest, false);
-        }
-        visit(FindChild(*branch.node, level), branch.rest, false);
-        allowsWildcard = true;
+        const Branch branch = wildcards.back();
+        wildcards.pop_back();
+        follow(branch);
     }
-    return found;
+    return m_found;
 }
 
 std::vector<MqttTopicTree::Match>
@@ -217,7 +218,7 @@ MqttTopicTree::FindSubscriptions(std::string_view topic,
                                  bool* hasOverlaps) const
 {
     NS_ASSERT_MSG(IsMqttTopicName(topic), "not a topic name: " << topic);
-    const auto filters = FindFilters(topic);
+    const auto& filters = FindFilters(topic);
     std::size_t size = 0;
     std::size_t largest = 0;
     for (const Node* node : filters)

@@ -110,6 +110,7 @@ class MqttTopicTree
     {
         std::string level;
         Node* parent{nullptr};
+        uint8_t wildcards{0}; //!< how many of its children are + or #
         std::unordered_map<std::string_view, Node*> children; //!< by their level; never iterated
         std::map<uint64_t, Match> subscriptions; //!< of the filter that ends here, by order
     };
@@ -126,7 +127,7 @@ class MqttTopicTree
     static Node* FindChild(const Node& node, std::string_view level);
     Node& GetOrAddChild(Node& node, std::string_view level);
     Node* FindFilter(std::string_view filter);
-    std::vector<const Node*> FindFilters(std::string_view topic) const;
+    const std::vector<const Node*>& FindFilters(std::string_view topic) const;
     Places::iterator FindPlace(uint32_t subscriber, const Node* node); //!< or the end of them
     void Remove(const Place& place);
 
@@ -135,6 +136,7 @@ class MqttTopicTree
     std::vector<Places> m_places; //!< by subscriber
     uint64_t m_nextOrder{0};
     uint64_t m_subscriptions{0};
+    mutable std::vector<const Node*> m_found; //!< by the latest search; the next reuses its memory
 };
 
 template <typename Predicate>
