@@ -215,15 +215,12 @@ std::optional<MqttPacket>
 MqttClientSession::Read(const SharedBytes& bytes, MqttFault& fault)
 {
     fault = {};
-    if (MqttCodec::IsConnect(bytes))
-    {
-        fault = ProtocolError(OF_A_CLIENT);
-        return std::nullopt;
-    }
-    auto packet = MqttCodec::Decode(bytes, m_version, &fault);
+    const bool isConnect = MqttCodec::IsConnect(bytes);
+    auto packet = isConnect ? std::nullopt : MqttCodec::Decode(bytes, m_version, &fault);
     if (!packet)
     {
-        return std::nullopt;
+        fault = isConnect ? ProtocolError(OF_A_CLIENT) : fault;
+        return packet;
     }
     fault = bytes.GetSize() > m_packetMaximum
                 ? MqttFault{MqttReasonCode::PACKET_TOO_LARGE,
@@ -235,7 +232,11 @@ MqttClientSession::Read(const SharedBytes& bytes, MqttFault& fault)
         fault = m_aliases ? m_aliases->Resolve(*publish)
                           : MqttTopicAliases(0, 0).Resolve(*publish); // none is allowed
     }
-    return fault.rule.empty() ? std::move(packet) : std::nullopt;
+    if (!fault.rule.empty())
+    {
+        packet.reset();
+    }
+    return packet; // as above, so that it is not moved
 }
 
 bool
