@@ -6,6 +6,7 @@
 
 #include "mtp-topic.h"
 
+#include <algorithm>
 #include <charconv>
 
 namespace ns3
@@ -34,7 +35,7 @@ uint32_t
 GetNumber(const std::string& name, const std::string& prefix)
 {
     uint32_t number = 0;
-    if (name.compare(0, prefix.size(), prefix) == 0)
+    if (name.size() > prefix.size() && std::equal(prefix.begin(), prefix.end(), name.begin()))
     {
         std::from_chars(name.data() + prefix.size(), name.data() + name.size(), number);
     }
