@@ -27,6 +27,28 @@ constexpr int64_t LONGEST_TIMEOUT = 120; //!< [s] Linux, TCP_RTO_MAX
 
 } // namespace
 
+/// The event that brings messages. It owns them, where a scheduled lambda would copy them.
+class FlowChannel::Arrival : public EventImpl
+{
+  public:
+    static void Plan(Time delay, FlowChannel* receiver, Messages&& messages)
+    {
+        const auto arrival = Create<Arrival>();
+        arrival->m_receiver = receiver;
+        arrival->m_messages.swap(messages);
+        Simulator::Schedule(delay, Ptr<EventImpl>(arrival));
+    }
+
+  private:
+    void Notify() override
+    {
+        m_receiver->Receive(m_messages);
+    }
+
+    Ptr<FlowChannel> m_receiver;
+    Messages m_messages;
+};
+
 TypeId
 FlowChannel::GetTypeId()
 {
@@ -129,9 +151,9 @@ FlowChannel::Send(const SharedBytes& message)
     m_waiting.push_back(message);
     m_waitingBytes += message.GetSize();
     m_hasBacklog = m_hasBacklog || GetBacklog() > 0;
-    if (m_state == State::CONNECTED && m_push.IsExpired())
+    if (m_state == State::CONNECTED && !m_push)
     {
-        m_push = Simulator::ScheduleNow(&FlowChannel::Push, this); // what else is sent now joins it
+        PlanPush(Time()); // what else is sent now joins it
     }
 }
 
@@ -142,13 +164,17 @@ FlowChannel::GetBacklog() const
     {
         return m_waitingBytes;
     }
+    const uint64_t buffer = GetSendBuffer();
+    if (m_waitingBytes + m_flyingBytes <= buffer)
+    {
+        return 0;
+    }
     const Time now = Simulator::Now();
     uint64_t taken = m_waitingBytes; // by TCP, whose buffer has what is not acknowledged, too
     for (const auto& flight : m_flights)
     {
         taken += flight.acked > now ? flight.bytes : 0;
     }
-    const uint64_t buffer = GetSendBuffer();
     return taken > buffer ? taken - buffer : 0;
 }
 
@@ -254,10 +280,9 @@ FlowChannel::Retransmit(uint32_t attempt, Time wait)
     else if (m_settings->network->Carries(m_node, m_peerNode))
     {
         m_isStalled = false;
-        TakeAcknowledged();
+        TakeAcknowledged(Simulator::Now());
         ShrinkWindow();
         m_window = 1; // RFC 5681, section 3.1: the loss window
-        m_push.Cancel();
         Push();
     }
     else
@@ -272,19 +297,39 @@ FlowChannel::Retransmit(uint32_t attempt, Time wait)
 }
 
 void
+FlowChannel::PlanPush(Time delay)
+{
+    CancelPush();
+    m_push = Ptr<EventImpl>(MakeEvent(&FlowChannel::Push, this), false);
+    Simulator::Schedule(delay, m_push);
+}
+
+void
+FlowChannel::CancelPush()
+{
+    if (m_push)
+    {
+        m_push->Cancel();
+        m_push = nullptr;
+    }
+}
+
+void
 FlowChannel::Push()
 {
+    CancelPush();
     if ((m_waitingBytes > 0 || m_closing) && Stall())
     {
         return;
     }
-    TakeAcknowledged();
+    const Time now = Simulator::Now();
+    TakeAcknowledged(now);
     if (m_flights.empty())
     {
-        RestartWindow();
+        RestartWindow(now);
         if (m_cubic)
         {
-            m_cubic->HandlePauseEnd(Simulator::Now());
+            m_cubic->HandlePauseEnd(now);
         }
     }
     const uint64_t room = GetRoom();
@@ -297,7 +342,14 @@ FlowChannel::Push()
     const uint64_t allowed = std::min(m_waitingBytes, room);
     const uint64_t bytes =
         (m_waitingBytes <= room && !isHeld) || m_flights.empty() ? allowed : allowed / size * size;
-    if (bytes > 0)
+    if (bytes > 0 && bytes == m_waitingBytes)
+    {
+        m_waitingBytes = 0;
+        Transmit(static_cast<uint32_t>(bytes),
+                 std::exchange(m_waiting, {}),
+                 std::exchange(m_sentOfFirst, 0));
+    }
+    else if (bytes > 0)
     {
         const uint64_t sentOfFirst = m_sentOfFirst;
         uint64_t rest = m_sentOfFirst + bytes;
@@ -321,8 +373,7 @@ FlowChannel::Push()
     {
         const auto comesFirst = [](const Flight& a, const Flight& b) { return a.acked < b.acked; };
         const auto next = std::min_element(m_flights.begin(), m_flights.end(), comesFirst);
-        m_push.Cancel();
-        m_push = Simulator::Schedule(next->acked - Simulator::Now(), &FlowChannel::Push, this);
+        PlanPush(next->acked - now);
     }
     else if (m_closing)
     {
@@ -343,24 +394,18 @@ FlowChannel::Push()
 uint64_t
 FlowChannel::GetRoom()
 {
-    uint64_t segments = 0;
-    uint64_t bytes = 0;
-    for (const auto& flight : m_flights)
-    {
-        segments += flight.segments;
-        bytes += flight.bytes;
-    }
     uint64_t peerRoom = m_other ? m_other->m_receiveBuffer : m_settings->receiveBuffer;
     if (m_other && m_other->m_unread)
     {
         peerRoom -= std::min(peerRoom, m_other->m_unread->bytes);
     }
     const uint64_t buffer = std::min(GetSendBuffer(), peerRoom);
-    if (segments >= m_window || bytes >= buffer)
+    if (m_flyingSegments >= m_window || m_flyingBytes >= buffer)
     {
         return 0;
     }
-    return std::min<uint64_t>((m_window - segments) * m_settings->segmentSize, buffer - bytes);
+    return std::min((m_window - m_flyingSegments) * m_settings->segmentSize,
+                    buffer - m_flyingBytes);
 }
 
 uint64_t
@@ -371,28 +416,51 @@ FlowChannel::GetSendBuffer() const
 }
 
 void
-FlowChannel::TakeAcknowledged()
+FlowChannel::TakeAcknowledged(Time now)
 {
-    const Time now = Simulator::Now();
+    uint64_t segments = 0;
+    uint64_t bytes = 0;
     for (const auto& flight : m_flights)
     {
         if (flight.acked <= now)
         {
             m_roundTrip += (flight.acked - flight.sent - m_roundTrip) / 8; // RFC 6298, section 2.3
-            GrowFor(flight);
+            GrowFor(flight, now);
+            segments += flight.segments;
+            bytes += flight.bytes;
         }
     }
-    const auto isOver = [now](const Flight& flight) { return flight.acked <= now; };
-    m_flights.erase(std::remove_if(m_flights.begin(), m_flights.end(), isOver), m_flights.end());
+    if (segments > 0)
+    {
+        const auto isOver = [&now](const Flight& flight) { return flight.acked <= now; };
+        m_flights.erase(std::remove_if(m_flights.begin(), m_flights.end(), isOver),
+                        m_flights.end());
+        m_flyingSegments -= segments;
+        m_flyingBytes -= bytes;
+    }
 }
 
 void
-FlowChannel::GrowFor(const Flight& flight)
+FlowChannel::GrowFor(const Flight& flight, Time now)
 {
-    const bool isYoung = m_window < LinuxCubic::HYSTART_WINDOW && !m_cubic;
-    if (isYoung && m_flights.size() == 1 && flight.segments * 2 <= m_window)
+    uint32_t acked = flight.segments;
+    bool endsSlowStart = false;
+    if (m_window < m_threshold && m_window >= LinuxCubic::HYSTART_WINDOW)
     {
-        return; // what is sent seldom never fills a window
+        // HyStart ends slow start as in LinuxCubic: when acknowledgements that follow each other
+        // closely take half of the shortest round trip, or when the first one comes late.
+        const Time shortest = std::max(m_latency, MilliSeconds(1));
+        const Time train = flight.last - flight.first;
+        const bool isTrain = train > shortest / 2 && train < MilliSeconds(flight.segments);
+        const double share = isTrain ? (shortest / 2).GetDouble() / train.GetDouble() : 1;
+        const bool isLate =
+            flight.first - flight.sent > m_latency / 2 + LinuxCubic::GetDelayThreshold(shortest);
+        acked = isLate ? 0 : static_cast<uint32_t>(flight.segments * share);
+        endsSlowStart = isTrain || isLate;
+    }
+    if (m_flyingSegments * 2 <= m_window && !m_cubic && !endsSlowStart)
+    {
+        return; // a window that is half empty does not grow
     }
     uint32_t used = 0; // when it was acknowledged
     double unsent = 0; // of these, what still waited for this node's link
@@ -412,23 +480,9 @@ FlowChannel::GrowFor(const Flight& flight)
         return;
     }
     const uint32_t size = m_settings->segmentSize;
-    const uint64_t waiting =
-        flight.acked == Simulator::Now() ? (m_waitingBytes + size - 1) / size : 0;
-    if (m_window >= m_threshold || m_window < LinuxCubic::HYSTART_WINDOW)
-    {
-        Grow(flight.segments, flight.acked, used, waiting);
-        return;
-    }
-    // HyStart ends slow start as in LinuxCubic: when acknowledgements that follow each other
-    // closely take half of the shortest round trip, or when the first one comes late.
-    const Time shortest = std::max(m_latency, MilliSeconds(1));
-    const Time train = flight.last - flight.first;
-    const bool isTrain = train > shortest / 2 && train < MilliSeconds(flight.segments);
-    const double share = isTrain ? (shortest / 2).GetDouble() / train.GetDouble() : 1;
-    const bool isLate =
-        flight.first - flight.sent > m_latency / 2 + LinuxCubic::GetDelayThreshold(shortest);
-    Grow(isLate ? 0 : static_cast<uint32_t>(flight.segments * share), flight.acked, used, waiting);
-    m_threshold = isTrain || isLate ? m_window : m_threshold;
+    const uint64_t waiting = flight.acked == now ? (m_waitingBytes + size - 1) / size : 0;
+    Grow(acked, flight.acked, used, waiting);
+    m_threshold = endsSlowStart ? m_window : m_threshold;
 }
 
 void
@@ -465,11 +519,10 @@ FlowChannel::Grow(uint32_t acked, Time at, uint32_t used, uint64_t waiting)
 }
 
 void
-FlowChannel::RestartWindow()
+FlowChannel::RestartWindow(Time now)
 {
     // Linux, tcp_cwnd_restart: the window halves for every time-out that has passed.
     const Time timeout = GetTimeout();
-    const Time now = Simulator::Now();
     for (Time idle = now - m_lastSent - timeout;
          idle.IsStrictlyPositive() && m_window > m_settings->initialCwnd;
          idle -= timeout)
@@ -508,10 +561,12 @@ FlowChannel::Transmit(uint32_t bytes, Messages messages, uint64_t sentOfFirst, b
     }
     if (m_other)
     {
-        m_other->TakeAnswer(flight.first);
+        m_other->TakeAnswer(flight.first, now);
     }
     const auto next = m_flights.size();
     isLost ? m_flights.push_back(flight) : Follow(flight);
+    m_flyingSegments += segments;
+    m_flyingBytes += bytes;
     AwaitAcknowledgements(next);
     m_lastSent = now;
     if (!m_other)
@@ -551,8 +606,7 @@ FlowChannel::Transmit(uint32_t bytes, Messages messages, uint64_t sentOfFirst, b
     }
     else if (!messages.empty())
     {
-        Simulator::Schedule(arrival - now,
-                            [other, messages = std::move(messages)] { other->Receive(messages); });
+        Arrival::Plan(arrival - now, m_other, std::move(messages));
     }
 }
 
@@ -588,7 +642,6 @@ FlowChannel::Follow(const Flight& flight)
 void
 FlowChannel::Bring(const Flight& flight, const Messages& messages, uint64_t sentOfFirst)
 {
-    const Ptr<FlowChannel> other(m_other);
     const double duration = (flight.last - flight.first).GetDouble(); // [ns]
     uint64_t end = 0;                                                 // [B] of the messages so far
     uint64_t brought = 0;
@@ -601,8 +654,7 @@ FlowChannel::Bring(const Flight& flight, const Messages& messages, uint64_t sent
         {
             const auto since = static_cast<uint64_t>(duration * end / flight.bytes);
             m_lastArrival = std::max(flight.first + NanoSeconds(since), m_lastArrival);
-            Simulator::Schedule(m_lastArrival - Simulator::Now(),
-                                [other, part = Messages(begin, next)] { other->Receive(part); });
+            Arrival::Plan(m_lastArrival - Simulator::Now(), m_other, Messages(begin, next));
             brought = end;
             begin = next;
         }
@@ -639,9 +691,8 @@ FlowChannel::AwaitAcknowledgements(std::size_t next)
 }
 
 void
-FlowChannel::TakeAnswer(Time arrival)
+FlowChannel::TakeAnswer(Time arrival, Time now)
 {
-    const Time now = Simulator::Now();
     std::size_t next = 0;
     for (; next < m_flights.size() && m_flights[next].last <= now; ++next)
     {
@@ -787,9 +838,7 @@ FlowChannel::Receive(const Messages& messages)
     m_lastReceived = Simulator::Now();
     if (m_waitingBytes > 0 && m_state == State::CONNECTED)
     {
-        m_push.Cancel();
-        m_push =
-            Simulator::ScheduleNow(&FlowChannel::Push, this); // acknowledgements came with them
+        PlanPush(Time()); // acknowledgements came with them
     }
     for (auto message = messages.begin(); message != messages.end() && m_state != State::ENDED;
          ++message)
@@ -818,10 +867,9 @@ FlowChannel::ReadOn(bool evenIfPaused)
     {
         m_unread = nullptr;
     }
-    if (m_other && m_other->m_waitingBytes > 0 && m_other->m_push.IsExpired())
+    if (m_other && m_other->m_waitingBytes > 0 && !m_other->m_push)
     {
-        m_other->m_push =
-            Simulator::Schedule(m_latency / 2, &FlowChannel::Push, m_other); // it hears of the room
+        m_other->PlanPush(m_latency / 2); // it hears of the room
     }
 }
 
@@ -866,13 +914,15 @@ void
 FlowChannel::Leave()
 {
     m_state = State::ENDED;
-    m_push.Cancel();
+    CancelPush();
     m_release.Cancel();
     m_waiting = {};
     m_waitingBytes = 0;
     m_held = nullptr;
     m_unread = nullptr;
     m_flights = {};
+    m_flyingSegments = 0;
+    m_flyingBytes = 0;
     if (m_other)
     {
         m_other->m_other = nullptr;

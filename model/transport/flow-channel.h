@@ -8,6 +8,7 @@
 #define FLOW_CHANNEL_H
 
 #include "ns3/event-id.h"
+#include "ns3/event-impl.h"
 #include "ns3/flow-network.h"
 #include "ns3/linux-cubic.h"
 #include "ns3/message-assembler.h"
@@ -94,6 +95,8 @@ class FlowChannel : public MessageChannel
 
     using Messages = std::vector<SharedBytes>;
 
+    class Arrival;
+
     /// Segments that are not acknowledged yet.
     struct Flight
     {
@@ -144,19 +147,21 @@ class FlowChannel : public MessageChannel
     /// @param attempt from 0 @param wait until the next attempt
     void Retransmit(uint32_t attempt, Time wait);
 
+    void PlanPush(Time delay);      //!< instead of the one that is planned
+    void CancelPush();              //!< the one that is planned, if any
     void Push();                    //!< sends what the window has room for
     uint64_t GetRoom();             //!< @return [B] that the window has room for now
     uint64_t GetSendBuffer() const; //!< @return [B] that TCP takes from the program
 
     /// Lets the window grow because @p flight is acknowledged, unless it waits for the own link.
-    void GrowFor(const Flight& flight);
+    void GrowFor(const Flight& flight, Time now);
 
     /// Lets the window grow by segments acknowledged at @p at. @param used how much of it was under
     /// way @param waiting segments that follow as soon as they may
     void Grow(uint32_t acked, Time at, uint32_t used, uint64_t waiting);
-    void TakeAcknowledged(); //!< forgets flights, and lets the window grow
-    void ShrinkWindow();     //!< shrinks the window after a loss
-    void RestartWindow();    //!< shrinks a window that was not used for long
+    void TakeAcknowledged(Time now); //!< forgets flights, and lets the window grow
+    void ShrinkWindow();             //!< shrinks the window after a loss
+    void RestartWindow(Time now);    //!< shrinks a window that was not used for long
 
     /// Sends the next bytes of the stream. @param messages those that they complete
     /// @param sentOfFirst [B] of the first of them that were sent before
@@ -176,7 +181,7 @@ class FlowChannel : public MessageChannel
 
     /// Counts all that has reached the peer as acknowledged by the segment that the peer sends now.
     /// @param arrival when that segment is here
-    void TakeAnswer(Time arrival);
+    void TakeAnswer(Time arrival, Time now);
 
     /// @return when what @p flight has lost arrives after all; Time::Max(): never
     Time GetRepaired(const FlowNetwork::Passage& passage, const Flight& flight);
@@ -200,7 +205,6 @@ class FlowChannel : public MessageChannel
     std::shared_ptr<const MessageFraming> m_framing;
     std::unique_ptr<MessageAssembler> m_assembler; //!< null until a message comes in parts
     FlowChannel* m_other{nullptr};                 //!< the other end, while it is there
-    Address m_peer;
     uint32_t m_node{0};
     uint32_t m_peerNode{0};
     State m_state{State::CONNECTING};
@@ -216,21 +220,24 @@ class FlowChannel : public MessageChannel
     uint64_t m_sentOfFirst{0}; //!< [B] of the first of them
     uint64_t m_waitingBytes{0};
     std::vector<Flight> m_flights;
+    uint64_t m_flyingBytes{0};            //!< [B] of all flights
+    uint64_t m_flyingSegments{0};         //!< of all flights
     uint32_t m_window{0};                 //!< congestion window [segments]
     uint32_t m_threshold{UINT32_MAX};     //!< of slow start [segments]
     std::unique_ptr<CubicWindow> m_cubic; //!< null: slow start has not ended yet
     Time m_latency;                       //!< of a small packet to the peer and back
     Time m_roundTrip;                     //!< until a segment is acknowledged, smoothed
     Time m_lastSent;
-    Time m_lastArrival; //!< of what has been sent, at the peer
-    EventId m_push;
+    Time m_lastArrival;    //!< of what has been sent, at the peer
+    Ptr<EventImpl> m_push; //!< null: none is planned
 
     std::unique_ptr<std::deque<Held>> m_held;
-    EventId m_release;
     std::unique_ptr<Unread> m_unread; //!< null: messages are handed over as they come
     Time m_lastReceived;
     Time m_receivingSince; //!< a part of a message that is on its way
     Time m_receivingUntil;
+    EventId m_release;
+    Address m_peer;
 };
 
 } // namespace iotledger

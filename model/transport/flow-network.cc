@@ -9,7 +9,6 @@
 #include "ns3/simulator.h"
 
 #include <algorithm>
-#include <cmath>
 
 namespace ns3
 {
@@ -130,8 +129,11 @@ FlowNetwork::Send(uint32_t from, uint32_t to, const Train& train)
     {
         Link& link = m_links[route.links[i]];
         const int64_t duration = link.GetTime(train.total);
+        const int64_t ofFirst =
+            train.largest == train.total ? duration : link.GetTime(train.largest);
+        const int64_t ofLast = train.last == train.total ? duration : link.GetTime(train.last);
         // The last packet leaves when all before it have, or when it has come itself.
-        const int64_t end = std::max(first + duration, last + link.GetTime(train.last));
+        const int64_t end = std::max(first + duration, last + ofLast);
         const auto direction = i == 0 ? Radio::UP : Radio::DOWN;
         int64_t ready = end - duration;
         if (link.radio != 0)
@@ -159,11 +161,11 @@ FlowNetwork::Send(uint32_t from, uint32_t to, const Train& train)
             const Time mean = NanoSeconds(delay);
             delay = radio.Carry(direction, begin, NanoSeconds(duration), mean, train.packets)
                         .GetNanoSeconds();
-            const Time before = NanoSeconds(duration - link.GetTime(train.last));
+            const Time before = NanoSeconds(duration - ofLast);
             pauses = i == 0 ? radio.GetPause(before).GetNanoSeconds() : 0;
         }
         left = i == 0 ? start + duration + pauses : left;
-        first += wait + link.GetTime(train.largest) + delay;
+        first += wait + ofFirst + delay;
         last = start + duration + pauses + delay;
         survival *= 1 - link.loss;
     }
@@ -267,7 +269,9 @@ FlowNetwork::AssignStreams(int64_t stream)
 int64_t
 FlowNetwork::Link::GetTime(uint64_t bytes) const
 {
-    return std::llround(static_cast<double>(bytes) * nanosecondsPerByte);
+    const double time = static_cast<double>(bytes) * nanosecondsPerByte;
+    const auto whole = static_cast<int64_t>(time);
+    return whole + (time - static_cast<double>(whole) >= 0.5 ? 1 : 0); // std::llround is a call
 }
 
 int64_t
@@ -275,6 +279,10 @@ FlowNetwork::Link::FindStart(int64_t earliest, int64_t duration, int64_t now)
 {
     const auto isOver = [now](const Busy& time) { return time.end <= now; };
     busy.erase(busy.begin(), std::find_if_not(busy.begin(), busy.end(), isOver));
+    if (busy.empty() || busy.back().end <= earliest)
+    {
+        return earliest;
+    }
     int64_t start = earliest;
     const auto endsBefore = [](const Busy& time, int64_t at) { return time.end <= at; };
     for (auto next = std::lower_bound(busy.begin(), busy.end(), earliest, endsBefore);
@@ -290,6 +298,11 @@ void
 FlowNetwork::Link::Reserve(int64_t begin, int64_t end)
 {
     reserved += end - begin;
+    if (busy.empty() || busy.back().end < begin)
+    {
+        busy.push_back({begin, end});
+        return;
+    }
     const auto endsBefore = [](const Busy& time, int64_t at) { return time.end < at; };
     const auto next = std::lower_bound(busy.begin(), busy.end(), begin, endsBefore);
     if (next != busy.end() && next->end == begin)
