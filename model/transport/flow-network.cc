@@ -129,11 +129,8 @@ FlowNetwork::Send(uint32_t from, uint32_t to, const Train& train)
     {
         Link& link = m_links[route.links[i]];
         const int64_t duration = link.GetTime(train.total);
-        const int64_t ofFirst =
-            train.largest == train.total ? duration : link.GetTime(train.largest);
-        const int64_t ofLast = train.last == train.total ? duration : link.GetTime(train.last);
         // The last packet leaves when all before it have, or when it has come itself.
-        const int64_t end = std::max(first + duration, last + ofLast);
+        const int64_t end = std::max(first + duration, last + link.GetTime(train.last));
         const auto direction = i == 0 ? Radio::UP : Radio::DOWN;
         int64_t ready = end - duration;
         if (link.radio != 0)
@@ -161,11 +158,11 @@ FlowNetwork::Send(uint32_t from, uint32_t to, const Train& train)
             const Time mean = NanoSeconds(delay);
             delay = radio.Carry(direction, begin, NanoSeconds(duration), mean, train.packets)
                         .GetNanoSeconds();
-            const Time before = NanoSeconds(duration - ofLast);
+            const Time before = NanoSeconds(duration - link.GetTime(train.last));
             pauses = i == 0 ? radio.GetPause(before).GetNanoSeconds() : 0;
         }
         left = i == 0 ? start + duration + pauses : left;
-        first += wait + ofFirst + delay;
+        first += wait + link.GetTime(train.largest) + delay;
         last = start + duration + pauses + delay;
         survival *= 1 - link.loss;
     }
