@@ -9,7 +9,6 @@
 #include "ns3/simulator.h"
 
 #include <algorithm>
-#include <cmath>
 
 namespace ns3
 {
@@ -301,7 +300,9 @@ FlowNetwork::AssignStreams(int64_t stream)
 int64_t
 FlowNetwork::Link::GetTime(uint64_t bytes) const
 {
-    return std::llround(static_cast<double>(bytes) * nanosecondsPerByte);
+    const double time = static_cast<double>(bytes) * nanosecondsPerByte;
+    const auto whole = static_cast<int64_t>(time);
+    return whole + (time - static_cast<double>(whole) >= 0.5 ? 1 : 0); // std::llround is a call
 }
 
 int64_t
@@ -309,6 +310,10 @@ FlowNetwork::Link::FindStart(int64_t earliest, int64_t duration, int64_t now)
 {
     const auto isOver = [now](const Busy& time) { return time.end <= now; };
     busy.erase(busy.begin(), std::find_if_not(busy.begin(), busy.end(), isOver));
+    if (busy.empty() || busy.back().end <= earliest)
+    {
+        return earliest;
+    }
     int64_t start = earliest;
     const auto endsBefore = [](const Busy& time, int64_t at) { return time.end <= at; };
     for (auto next = std::lower_bound(busy.begin(), busy.end(), earliest, endsBefore);
@@ -324,6 +329,11 @@ void
 FlowNetwork::Link::Reserve(int64_t begin, int64_t end)
 {
     reserved += end - begin;
+    if (busy.empty() || busy.back().end < begin)
+    {
+        busy.push_back({begin, end});
+        return;
+    }
     const auto endsBefore = [](const Busy& time, int64_t at) { return time.end < at; };
     const auto next = std::lower_bound(busy.begin(), busy.end(), begin, endsBefore);
     if (next != busy.end() && next->end == begin)
