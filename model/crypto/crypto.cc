@@ -11,6 +11,7 @@
 #include "openssl-operations.h"
 
 #include "ns3/abort.h"
+#include "ns3/rng-seed-manager.h"
 #include "ns3/string.h"
 
 #include <utility>
@@ -46,6 +47,32 @@ GetAesOperations(AesMode mode)
 
 } // namespace
 
+Crypto::Stream::Stream()
+{
+    Assign(-1);
+}
+
+void
+Crypto::Stream::Assign(int64_t stream)
+{
+    constexpr uint64_t FIRST_PINNED = 1ULL << 63; // ns-3, RandomVariableStream::SetStream
+    m_state.emplace<Origin>(Origin{RngSeedManager::GetSeed(),
+                                   stream == -1 ? RngSeedManager::GetNextStreamIndex()
+                                                : FIRST_PINNED + static_cast<uint64_t>(stream),
+                                   RngSeedManager::GetRun()});
+}
+
+double
+Crypto::Stream::Draw()
+{
+    if (std::holds_alternative<Origin>(m_state))
+    {
+        const auto [seed, stream, run] = std::get<Origin>(m_state);
+        m_state.emplace<RngStream>(seed, stream, run);
+    }
+    return std::get<RngStream>(m_state).RandU01();
+}
+
 TypeId
 Crypto::GetTypeId()
 {
@@ -63,11 +90,7 @@ Crypto::GetTypeId()
     return tid;
 }
 
-Crypto::Crypto()
-    : m_costs(CreateObject<UniformRandomVariable>()),
-      m_bytes(CreateObject<UniformRandomVariable>())
-{
-}
+Crypto::Crypto() = default;
 
 Crypto::~Crypto() = default;
 
@@ -81,11 +104,11 @@ Crypto::SetExecution(std::string execution)
     m_modelled = execution == "modelled";
     if (m_modelled)
     {
-        m_execution = std::make_unique<ModelledCrypto>(RandomBytes(m_bytes));
+        m_execution = std::make_unique<ModelledCrypto>(GetRandomBytes());
     }
     else
     {
-        m_execution = std::make_unique<OpensslCrypto>(RandomBytes(m_bytes));
+        m_execution = std::make_unique<OpensslCrypto>(GetRandomBytes());
     }
     return true;
 }
@@ -113,8 +136,8 @@ Crypto::GetProfile() const
 int64_t
 Crypto::AssignStreams(int64_t stream)
 {
-    m_costs->SetStream(stream);
-    m_bytes->SetStream(stream + 1);
+    m_costs.Assign(stream);
+    m_bytes.Assign(stream + 1);
     return 2;
 }
 
@@ -127,19 +150,19 @@ Crypto::IsModelled() const
 RandomBytes
 Crypto::GetRandomBytes() const
 {
-    return RandomBytes(m_bytes);
+    return RandomBytes([this] { return static_cast<uint32_t>(m_bytes.Draw() * 0x1p32); });
 }
 
 double
 Crypto::DrawQuantile()
 {
-    return m_costs->GetValue();
+    return m_costs.Draw();
 }
 
 Time
 Crypto::DrawCost(CryptoOperation operation, uint64_t size)
 {
-    return GetProfile().GetCost(operation, size, m_costs->GetValue());
+    return GetProfile().GetCost(operation, size, m_costs.Draw());
 }
 
 Costed<std::optional<SharedBytes>>
@@ -147,7 +170,7 @@ Crypto::WithRsaCost(CryptoOperation operation, uint32_t bits, std::optional<Shar
 {
     if (!GetProfile().HasRsa(bits))
     {
-        m_costs->GetValue(); // later costs must not depend on whether this one was known
+        m_costs.Draw(); // later costs must not depend on whether this one was known
         return {std::nullopt, Time(0)};
     }
     return {std::move(value), DrawCost(operation, bits)};
@@ -177,7 +200,7 @@ Crypto::RsaDecrypt(const SharedBytes& privateKey, const SharedBytes& ciphertext)
 SharedBytes
 Crypto::GenerateAesKey(AesMode mode)
 {
-    return SharedBytes(RandomBytes(m_bytes).Take(GetAesSizes(mode).key));
+    return SharedBytes(GetRandomBytes().Take(GetAesSizes(mode).key));
 }
 
 Costed<AesSealed>
@@ -212,7 +235,7 @@ Crypto::GenerateEcdsaKey()
 Time
 Crypto::DrawSignatureCost(CryptoOperation operation, uint64_t size)
 {
-    const auto quantile = m_costs->GetValue();
+    const auto quantile = m_costs.Draw();
     return GetProfile().GetCost(operation, 0, quantile) +
            GetProfile().GetCost(CryptoOperation::SHA_256, size, quantile);
 }

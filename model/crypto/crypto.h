@@ -10,17 +10,16 @@
 #include "ns3/crypto-profile.h"
 #include "ns3/crypto-values.h"
 #include "ns3/object.h"
+#include "ns3/rng-stream.h"
 #include "ns3/shared-bytes.h"
 
 #include <memory>
 #include <optional>
 #include <string>
+#include <variant>
 
 namespace ns3
 {
-
-class UniformRandomVariable;
-
 namespace iotledger
 {
 
@@ -116,13 +115,34 @@ class Crypto : public Object
     // The functions below serve protocols that do their cryptography themselves, such as TLS.
 
     bool IsModelled() const;
-    /// @return the source of random bytes for keys, nonces and the like.
+    /// @return the source of random bytes for keys, nonces and the like. It must not outlive this
+    /// object.
     RandomBytes GetRandomBytes() const;
     /// Draws one number from the cost stream, as every operation does.
     /// @return the quantile of the operation's cost, in [0, 1)
     double DrawQuantile();
 
   private:
+    /// Draws what a UniformRandomVariable of the same stream draws. Each node has two streams, so
+    /// this one is no Object, and is seeded only when its first number is needed.
+    class Stream
+    {
+      public:
+        Stream();
+        void Assign(int64_t stream); //!< -1: the next automatic one
+        double Draw();               //!< @return a number in [0, 1)
+
+      private:
+        struct Origin
+        {
+            uint32_t seed;
+            uint64_t stream;
+            uint64_t run;
+        };
+
+        std::variant<Origin, RngStream> m_state;
+    };
+
     bool SetExecution(std::string execution);
     std::string GetExecution() const;
     /// Draws one number from the cost stream. @return the cost of @p operation at that quantile.
@@ -135,8 +155,8 @@ class Crypto : public Object
                                                    std::optional<SharedBytes> value);
 
     std::shared_ptr<const CryptoProfile> m_profile;
-    Ptr<UniformRandomVariable> m_costs;           //!< draws the quantile of each cost
-    Ptr<UniformRandomVariable> m_bytes;           //!< draws keys, IVs, nonces and the like
+    Stream m_costs;                               //!< draws the quantile of each cost
+    mutable Stream m_bytes;                       //!< draws keys, IVs, nonces and the like
     std::unique_ptr<CryptoExecution> m_execution; //!< real or modelled
     bool m_modelled{true};
 };

@@ -15,7 +15,12 @@ namespace iotledger
 {
 
 RandomBytes::RandomBytes(Ptr<UniformRandomVariable> stream)
-    : m_stream(std::move(stream))
+    : m_draw([stream = std::move(stream)] { return stream->GetInteger(0, UINT32_MAX); })
+{
+}
+
+RandomBytes::RandomBytes(std::function<uint32_t()> draw)
+    : m_draw(std::move(draw))
 {
 }
 
@@ -46,7 +51,7 @@ RandomBytes::Take(std::size_t size)
 uint32_t
 RandomBytes::TakeWord()
 {
-    return m_stream->GetInteger(0, UINT32_MAX);
+    return m_draw();
 }
 
 } // namespace iotledger

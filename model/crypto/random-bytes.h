@@ -11,6 +11,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <vector>
 
 namespace ns3
@@ -23,13 +24,14 @@ class RandomBytes
 {
   public:
     explicit RandomBytes(Ptr<UniformRandomVariable> stream);
+    explicit RandomBytes(std::function<uint32_t()> draw); //!< @param draw gives the next word
 
     void Fill(uint8_t* out, std::size_t size);
     std::vector<uint8_t> Take(std::size_t size);
     uint32_t TakeWord();
 
   private:
-    Ptr<UniformRandomVariable> m_stream;
+    std::function<uint32_t()> m_draw;
 };
 
 } // namespace iotledger

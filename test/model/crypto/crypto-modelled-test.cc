@@ -6,6 +6,8 @@
 
 #include "crypto-test-support.h"
 
+#include "ns3/random-bytes.h"
+
 #include <algorithm>
 #include <cmath>
 #include <gtest/gtest.h>
@@ -169,6 +171,21 @@ TEST(CryptoModelled, UnknownExecutionIsRefused)
 
     EXPECT_FALSE(crypto->SetAttributeFailSafe("Execution", StringValue("reel")));
     EXPECT_TRUE(crypto->SetAttributeFailSafe("Execution", StringValue("real")));
+}
+
+TEST(CryptoModelled, DrawsTheNumbersOfNs3sStreams)
+{
+    const auto crypto = MakeCrypto("modelled", 41);
+    const auto costs = CreateObject<UniformRandomVariable>();
+    const auto bytes = CreateObject<UniformRandomVariable>();
+    costs->SetStream(41);
+    bytes->SetStream(42);
+
+    for (int i = 0; i < 100; i++)
+    {
+        EXPECT_EQ(crypto->DrawQuantile(), costs->GetValue());
+        EXPECT_EQ(crypto->GetRandomBytes().TakeWord(), bytes->GetInteger(0, UINT32_MAX));
+    }
 }
 
 } // namespace
