@@ -101,6 +101,16 @@ Host::GetTypeId()
 
 Host::Host() = default;
 
+Host::Host(const Host& model)
+    : Executor(model),
+      m_cores(model.m_cores),
+      m_speed(model.m_speed),
+      m_isFair(model.m_isFair),
+      m_slice(model.m_slice),
+      m_sleeperCredit(model.m_sleeperCredit)
+{
+}
+
 Host::~Host()
 {
     if (m_scheduler)

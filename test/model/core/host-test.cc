@@ -298,3 +298,26 @@ TEST(Host, AgreesWithASimulationByHandOnRandomWork)
     }
     EXPECT_EQ(*std::max_element(busyByHand.begin(), busyByHand.end()), cores);
 }
+
+TEST(Host, CopyHasTheAttributesButNotTheWork)
+{
+    World world;
+    const auto model = MakeHost(3, 2.0);
+    model->SetAttribute("Slice", TimeValue(MilliSeconds(7)));
+    model->Submit(MilliSeconds(5), nullptr);
+
+    const auto copy = CopyObject(model);
+
+    EXPECT_EQ(copy->GetBusyCores(), 0U);
+    const TypeId type = Host::GetTypeId();
+    for (std::size_t i = 0; i < type.GetAttributeN(); ++i)
+    {
+        const auto attribute = type.GetAttribute(i);
+        const auto read = [&attribute](const Host& host) {
+            const auto value = attribute.checker->Create();
+            host.GetAttribute(attribute.name, *value);
+            return value->SerializeToString(attribute.checker);
+        };
+        EXPECT_EQ(read(*copy), read(*model)) << attribute.name;
+    }
+}
