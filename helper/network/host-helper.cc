@@ -15,9 +15,23 @@ namespace ns3
 namespace iotledger
 {
 
+namespace
+{
+
+void
+ConfigureHost(Host& host, const HostPlacement& placement)
+{
+    host.SetAttribute("Scheduling", StringValue(placement.isFair ? "fair" : "fifo"));
+    host.SetAttribute("Cores", UintegerValue(placement.cores));
+    host.SetAttribute("Speed", DoubleValue(placement.speed));
+}
+
+} // namespace
+
 HostHelper::HostHelper(std::vector<HostPlacement> placements)
     : m_placements(std::move(placements)),
-      m_index(m_placements)
+      m_index(m_placements),
+      m_models(m_placements.size())
 {
 }
 
@@ -31,7 +45,8 @@ Machine
 HostHelper::Place(const std::string& node)
 {
     const auto found = m_index.Find(node);
-    const auto& placement = found.empty() ? m_placements.back() : m_placements[found.front()];
+    const std::size_t number = found.empty() ? m_placements.size() - 1 : found.front();
+    const auto& placement = m_placements[number];
     const auto made = m_shared.find(placement.name);
     if (placement.shared && made != m_shared.end())
     {
@@ -43,8 +58,14 @@ HostHelper::Place(const std::string& node)
     {
         profile = std::make_shared<CryptoProfile>(CryptoProfile::Load(placement.profile));
     }
+    auto& model = m_models[number];
+    if (!model)
+    {
+        model = CreateObject<Host>();
+        ConfigureHost(*model, placement);
+    }
     Machine machine{placement.shared ? placement.name : node,
-                    CreateObject<Host>(),
+                    CopyObject(model),
                     placement.hasDisk ? CreateObject<Disk>() : nullptr,
                     profile,
                     placement.background};
@@ -54,12 +75,10 @@ HostHelper::Place(const std::string& node)
         if (m_configure)
         {
             m_configure(*machine.host, *machine.disk);
+            ConfigureHost(*machine.host, placement); // the placement has the last word
         }
         placement.disk.Configure(*machine.disk);
     }
-    machine.host->SetAttribute("Scheduling", StringValue(placement.isFair ? "fair" : "fifo"));
-    machine.host->SetAttribute("Cores", UintegerValue(placement.cores));
-    machine.host->SetAttribute("Speed", DoubleValue(placement.speed));
     m_hosts[node] = machine.host;
     if (placement.shared)
     {

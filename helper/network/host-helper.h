@@ -16,6 +16,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -71,7 +72,8 @@ class HostHelper
     std::function<void(Host& host, Disk& disk)> m_configure;
     std::map<std::string, std::shared_ptr<const CryptoProfile>> m_profiles; //!< by name or path
     std::map<std::string, Machine> m_shared;                                //!< by placement's name
-    std::map<std::string, Ptr<Host>> m_hosts;                               //!< by node
+    std::vector<Ptr<Host>> m_models; //!< by placement: what its hosts are copies of
+    std::unordered_map<std::string, Ptr<Host>> m_hosts; //!< by node; never iterated
     std::vector<Machine> m_busyMachines;
 };
 
