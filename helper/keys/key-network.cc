@@ -6,7 +6,6 @@
 
 #include "key-network.h"
 
-#include "ns3/boolean.h"
 #include "ns3/broadcast-verification.h"
 #include "ns3/key-fault-spec.h"
 #include "ns3/mtp-topic.h"
@@ -195,10 +194,9 @@ KeyNetwork::InstallDevice(const Environment& environment)
     auto settings = m_settings.sender;
     settings.number = static_cast<uint32_t>(m_devices.size()) + 1;
     auto client = m_mqtt->AddClient(environment, mtptopic::ClientId(settings.number));
-    if (settings.qos > 0) // the next connection delivers what a lost one has not
+    if (settings.qos > 0)
     {
-        client->SetAttribute("CleanStart", BooleanValue(false));
-        client->SetAttribute("SessionExpiryInterval", TimeValue(Seconds(UINT32_MAX)));
+        client->KeepSession();
     }
     auto device = CreateObject<MtpDevice>();
     device->Install(settings,

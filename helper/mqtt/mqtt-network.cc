@@ -57,6 +57,7 @@ MqttNetwork::GetBrokerFactory()
 ObjectFactory&
 MqttNetwork::GetClientFactory()
 {
+    m_modelClient = nullptr;
     return m_clientFactory;
 }
 
@@ -163,7 +164,7 @@ MqttNetwork::InstallBroker(Ptr<const NetworkTopology> topology)
 Ptr<MqttClient>
 MqttNetwork::AddClient(const Environment& environment, const std::string& clientId) const
 {
-    auto client = m_clientFactory.Create<MqttClient>();
+    auto client = MakeClient();
     SetUp(client, environment, clientId);
     client->AssignJitterStream(m_jitterStreams + environment.node->GetId());
     environment.node->AddApplication(client);
@@ -225,13 +226,27 @@ MqttNetwork::Secure(Environment environment, const std::string& server) const
     return environment;
 }
 
+Ptr<MqttClient>
+MqttNetwork::MakeClient() const
+{
+    if (m_clientFactory.GetTypeId() != MqttClient::GetTypeId())
+    {
+        return m_clientFactory.Create<MqttClient>(); // a copy would lack what a subclass adds
+    }
+    if (!m_modelClient)
+    {
+        m_modelClient = m_clientFactory.Create<MqttClient>();
+    }
+    return CopyObject(m_modelClient);
+}
+
 void
 MqttNetwork::SetUp(Ptr<MqttClient> client,
                    const Environment& environment,
                    const std::string& clientId) const
 {
-    client->SetAttribute("ClientId", StringValue(clientId));
-    client->SetAttribute("Remote", AddressValue(m_brokers[environment.broker].remote));
+    client->SetClientId(clientId);
+    client->SetRemote(m_brokers[environment.broker].remote);
     client->SetTransport(environment.transport);
     client->SetStrand(environment.strand);
     SetCosts(*client, environment.crypto);

@@ -74,8 +74,11 @@ class MqttNetwork
     MqttNetwork();
 
     ObjectFactory& GetBrokerFactory(); //!< of MqttBroker
-    ObjectFactory& GetClientFactory(); //!< of MqttClient
     ObjectFactory& GetCryptoFactory(); //!< of Crypto
+
+    /// @return the factory of MqttClient. It makes the next client, and later ones are copies of
+    /// that, so ask for it again to change it.
+    ObjectFactory& GetClientFactory();
 
     /// Has every node that is placed from now on speak TLS, and the broker listen on port 8883.
     void SetTls(Ptr<TlsProvisioning> tls);
@@ -122,6 +125,7 @@ class MqttNetwork
 
   private:
     Environment Secure(Environment environment, const std::string& server) const;
+    Ptr<MqttClient> MakeClient() const;
     void SetUp(Ptr<MqttClient> client,
                const Environment& environment,
                const std::string& clientId) const;
@@ -129,6 +133,7 @@ class MqttNetwork
 
     ObjectFactory m_brokerFactory;
     ObjectFactory m_clientFactory;
+    mutable Ptr<MqttClient> m_modelClient; //!< as that factory makes them; null until it is needed
     ObjectFactory m_cryptoFactory;
     std::optional<ObjectFactory> m_backlogFactory;
     int64_t m_jitterStreams{0}; //!< the first

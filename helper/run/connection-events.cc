@@ -10,7 +10,6 @@
 #include "ns3/counted.h"
 #include "ns3/mqtt-broker.h"
 #include "ns3/mqtt-client.h"
-#include "ns3/string.h"
 #include "ns3/trace-handlers.h"
 
 namespace ns3
@@ -50,9 +49,7 @@ ConnectionEvents::ConnectionEvents(EventLog& events)
 void
 ConnectionEvents::Watch(Ptr<MqttClient> client, const std::string& node, const std::string& server)
 {
-    StringValue clientId;
-    client->GetAttribute("ClientId", clientId);
-    const std::string name = clientId.Get() == node ? "" : node;
+    const std::string name = client->GetClientId() == node ? "" : node;
     auto handlers = m_clients.find({name, server});
     if (handlers == m_clients.end())
     {

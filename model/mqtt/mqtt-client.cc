@@ -52,6 +52,38 @@ MqttClient::GetTypeId()
     return tid;
 }
 
+MqttClient::MqttClient(const MqttClient& model)
+    : Application(model),
+      Crashable(model),
+      MqttClientAttributes(model)
+{
+}
+
+void
+MqttClient::SetClientId(std::string clientId)
+{
+    m_clientId = std::move(clientId);
+}
+
+const std::string&
+MqttClient::GetClientId() const
+{
+    return m_clientId;
+}
+
+void
+MqttClient::SetRemote(const Address& remote)
+{
+    m_remote = remote;
+}
+
+void
+MqttClient::KeepSession()
+{
+    m_cleanStart = false;
+    m_sessionExpiryInterval = Seconds(UINT32_MAX);
+}
+
 void
 MqttClient::SetTransport(Ptr<Transport> transport)
 {

@@ -304,3 +304,23 @@ TEST_F(MqttClientTest, ResumesItsSessionAtTheBroker)
         reader->Disconnect();
     }
 }
+
+TEST_F(MqttClientTest, CopyConnectsWithTheAttributesOfItsModel)
+{
+    const auto model = CreateObject<MqttClient>();
+    model->SetClientId("copy");
+    model->SetRemote(InetSocketAddress(Ipv4Address::GetLoopback(), 1883));
+    model->KeepSession();
+
+    const auto copy = CopyObject(model);
+    copy->SetTransport(transport);
+    CreateObject<Node>()->AddApplication(copy);
+    RunUntil(MilliSeconds(20));
+    transport->BreakAll();
+    RunUntil(Seconds(2));
+
+    EXPECT_EQ(copy->GetClientId(), "copy");
+    EXPECT_TRUE(copy->IsConnected());
+    EXPECT_TRUE(copy->GetConnack().sessionPresent);
+    EXPECT_FALSE(model->IsConnected());
+}
