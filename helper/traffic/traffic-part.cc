@@ -232,10 +232,9 @@ TrafficPart::AddClient(const Environment& environment, const std::string& role, 
 {
     auto client = m_mqtt->AddClient(environment, environment.name);
     m_absent[environment.name].client = client;
-    if (qos > 0) // the next connection delivers what a lost one has not
+    if (qos > 0)
     {
-        client->SetAttribute("CleanStart", BooleanValue(false));
-        client->SetAttribute("SessionExpiryInterval", TimeValue(Seconds(UINT32_MAX)));
+        client->KeepSession();
     }
     m_network.connections.Watch(client,
                                 environment.name,
