@@ -62,7 +62,8 @@ MqttTopicTree::Subscribe(std::string_view filter, uint32_t subscriber, const Mqt
     const auto place = FindPlace(subscriber, node);
     const bool isNew = place == m_places[subscriber].end();
     const uint64_t order = isNew ? m_nextOrder : place->order;
-    Match& match = node->subscriptions[order];
+    auto& subscriptions = node->subscriptions; // a new one comes last
+    Match& match = subscriptions.try_emplace(subscriptions.end(), order)->second;
     match = {order, subscriber, grant.qos, grant.noLocal, grant.retainAsPublished, {}};
     if (grant.identifier != 0)
     {
