@@ -13,6 +13,8 @@
 #include "ns3/trace-handlers.h"
 #include "ns3/uinteger.h"
 
+#include <algorithm>
+
 namespace ns3
 {
 namespace iotledger
@@ -183,6 +185,8 @@ KeyExperiment::Install(std::vector<Ptr<MtpDevice>> devices, Ptr<MtpRegistry> reg
                                                  << " devices are installed");
     m_devices = std::move(devices);
     m_registry = registry;
+    m_absent = m_devices.size();
+    m_isAbsent.assign(m_absent, true);
     const auto tried = [this](auto device, auto sender, auto operation, bool, const auto&) {
         if (m_course->HandleTried(device, sender, operation))
         {
@@ -196,7 +200,6 @@ KeyExperiment::Install(std::vector<Ptr<MtpDevice>> devices, Ptr<MtpRegistry> reg
         const uint32_t number = device->GetNumber();
         device->SetJoinedCallback([this, number] { HandleJoined(number); });
         handlers.Connect(device);
-        m_absent.insert(number);
         const double share = m_startDraw->GetValue(0, 1);
         device->GetClient()->SetStartTime(
             NanoSeconds(static_cast<int64_t>(share * m_startSpread.GetNanoSeconds())));
@@ -273,12 +276,13 @@ KeyExperiment::GetAwaited() const
     {
         return "round " + std::to_string(m_round) + " of " + std::to_string(m_rounds) + " to end";
     }
-    if (m_absent.empty())
+    if (m_absent == 0)
     {
         return "devices to register";
     }
-    const auto others = m_absent.size() - 1;
-    return mtptopic::ClientId(*m_absent.begin()) +
+    const auto first = std::find(m_isAbsent.begin(), m_isAbsent.end(), true) - m_isAbsent.begin();
+    const auto others = m_absent - 1;
+    return mtptopic::ClientId(m_devices[first]->GetNumber()) +
            (others > 0 ? " and " + std::to_string(others) + " more" : "") + " to connect";
 }
 
@@ -308,7 +312,8 @@ void
 KeyExperiment::HandleJoined(uint32_t device)
 {
     m_watchdog.ReportProgress();
-    const bool isLast = m_absent.erase(device) > 0 && m_absent.empty() && m_phase == Phase::JOINING;
+    const bool isLast = m_isAbsent[device - 1] && --m_absent == 0 && m_phase == Phase::JOINING;
+    m_isAbsent[device - 1] = false;
     if (m_registration == "together")
     {
         m_devices[device - 1]->Register();
@@ -359,9 +364,10 @@ KeyExperiment::HandleStalled()
     {
         m_course->HandleStalled();
     }
-    else if (m_registration == "sequential" && !m_absent.empty())
+    else if (m_registration == "sequential" && m_absent > 0)
     {
-        m_absent.clear();
+        m_absent = 0;
+        m_isAbsent.assign(m_devices.size(), false);
         m_devices.front()->Register();
     }
     else

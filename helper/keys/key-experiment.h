@@ -18,7 +18,6 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -178,7 +177,8 @@ class KeyExperiment : public Object
     std::function<void()> m_finished;
     ProgressWatchdog m_watchdog;
     Phase m_phase{Phase::JOINING};
-    std::set<uint32_t> m_absent; //!< devices that have not joined and are waited for
+    std::vector<bool> m_isAbsent; //!< has not joined and is waited for; device1 first
+    std::size_t m_absent{0};      //!< how many are
     uint32_t m_registered{0};
     uint64_t m_ended{0}; //!< operations that the run waited for
     uint32_t m_round{0}; //!< rounds started

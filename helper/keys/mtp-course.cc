@@ -38,7 +38,8 @@ void
 MtpCourse::StartRound(uint32_t round, const SharedBytes& payload, DoneCallback done)
 {
     const auto [sender, recipient] = m_pairs.empty() ? DrawPair() : m_pairs[round % m_pairs.size()];
-    m_tried.clear();
+    m_hasTried.assign(m_devices.size() + 1, false);
+    m_tried = 0;
     m_done = std::move(done);
     m_sender = sender;
     m_operation = m_devices[sender - 1]->GetSender()->Send(KeyOwner::Device(recipient), payload);
@@ -58,12 +59,13 @@ MtpCourse::HandleEnded(const KeyOperation& operation)
 bool
 MtpCourse::HandleTried(uint32_t device, uint32_t sender, uint32_t operation)
 {
-    if (sender != m_sender || operation != m_operation || device > m_devices.size() ||
-        !m_tried.insert(device).second)
+    if (sender != m_sender || operation != m_operation || device >= m_hasTried.size() ||
+        m_hasTried[device])
     {
         return false; // of another round, from a device that has no part in it, or the same again
     }
-    if (m_tried.size() == m_devices.size() - 1) // all but the sender
+    m_hasTried[device] = true;
+    if (++m_tried == m_devices.size() - 1) // all but the sender
     {
         End();
     }

@@ -11,7 +11,6 @@
 #include "ns3/mtp-device.h"
 #include "ns3/random-variable-stream.h"
 
-#include <set>
 #include <utility>
 #include <vector>
 
@@ -54,9 +53,10 @@ class MtpCourse : public ExperimentCourse
     Ptr<UniformRandomVariable> m_draw;
     // Of the round under way:
     DoneCallback m_done;
-    uint32_t m_sender{0};       //!< device number
-    uint32_t m_operation{0};    //!< the sender's number for its send
-    std::set<uint32_t> m_tried; //!< devices that have tried to decrypt the data
+    uint32_t m_sender{0};         //!< device number
+    uint32_t m_operation{0};      //!< the sender's number for its send
+    std::vector<bool> m_hasTried; //!< to decrypt the data, by device number
+    std::size_t m_tried{0};       //!< how many have
 };
 
 } // namespace iotledger

@@ -42,6 +42,7 @@ LoadRecorder::Start(const ResourceRecorder& resources, NetworkTopology& topology
 {
     m_interval = interval;
     m_sources = resources.GetSources();
+    m_threads.resize(m_sources.size());
     WatchMachines();
     WatchLinks(topology);
     Simulator::Schedule(m_interval, &LoadRecorder::Sample, this, false);

@@ -94,7 +94,7 @@ class LoadRecorder
         Time fullest; //!< the sum over all samples of what the fullest one was busy
     };
 
-    std::map<std::size_t, Threads> m_threads; //!< by source
+    std::vector<Threads> m_threads; //!< by source
 };
 
 } // namespace iotledger
