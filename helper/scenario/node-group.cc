@@ -6,6 +6,7 @@
 
 #include "node-group.h"
 
+#include "ns3/abort.h"
 #include "ns3/arrival-schedule.h"
 #include "ns3/input-file.h"
 #include "ns3/name-list.h"
@@ -81,13 +82,24 @@ void
 NodeGroup::Configure(ObjectBase& object) const
 {
     const auto type = object.GetInstanceTypeId();
-    for (const auto& [field, text] : fields)
+    const auto [settings, isNew] = parsed.try_emplace(type);
+    if (isNew)
     {
-        const auto& key = ScenarioSchema::Get(section + "[]." + field);
-        if (key.GetTypeName() == type.GetName())
+        for (const auto& [field, text] : fields)
         {
-            object.SetAttribute(key.GetAttribute(), *key.MakeValue(text));
+            const auto& key = ScenarioSchema::Get(section + "[]." + field);
+            TypeId::AttributeInformation attribute;
+            if (key.GetTypeName() == type.GetName() &&
+                type.LookupAttributeByName(key.GetAttribute(), &attribute))
+            {
+                settings->second.push_back({attribute.accessor, key.MakeValue(text)});
+            }
         }
+    }
+    for (const auto& [attribute, value] : settings->second)
+    {
+        const bool isSet = attribute->Set(&object, *value);
+        NS_ABORT_MSG_IF(!isSet, type.GetName() << " refuses a field of " << section);
     }
 }
 

@@ -10,6 +10,7 @@
 #include "ns3/nstime.h"
 #include "ns3/scenario-key.h"
 #include "ns3/scenario-value.h"
+#include "ns3/type-id.h"
 
 #include <map>
 #include <string>
@@ -36,11 +37,21 @@ struct NodeGroup
     std::vector<Time> times;                   //!< when to send, if a file has the times
     ScenarioValue parameters{};                //!< of a part of the user's that a field names
 
+    /// What a field sets in an object.
+    struct Setting
+    {
+        Ptr<const AttributeAccessor> attribute;
+        Ptr<const AttributeValue> value;
+    };
+
+    /// By type of the object. Configure parses the fields once, for all nodes of the group.
+    mutable std::map<TypeId, std::vector<Setting>> parsed{};
+
     /// Takes the single values of an entry, and reads the file of its field `times`.
     /// @throws ScenarioError if its arrivals do not fit each other
     void Read(ScenarioFields& entry);
 
-    /// Sets those attributes of an object that fields stand for.
+    /// Sets those attributes of an object that fields stand for. The fields must not change later.
     void Configure(ObjectBase& object) const;
 
     /// Has @p schedule say when @p node sends, by the fields of ListArrivalKeys.
