@@ -63,7 +63,6 @@ MqttNetwork::GetBrokerFactory()
 ObjectFactory&
 MqttNetwork::GetClientFactory()
 {
-    m_modelClient = nullptr;
     return m_clientFactory;
 }
 
@@ -71,6 +70,12 @@ ObjectFactory&
 MqttNetwork::GetCryptoFactory()
 {
     return m_cryptoFactory;
+}
+
+void
+MqttNetwork::FixClientFactory()
+{
+    m_modelClient = m_clientFactory.Create<MqttClient>();
 }
 
 void
@@ -193,7 +198,7 @@ MqttNetwork::InstallBroker(Ptr<const NetworkTopology> topology)
 Ptr<MqttClient>
 MqttNetwork::AddClient(const Environment& environment, const std::string& clientId) const
 {
-    auto client = MakeClient();
+    auto client = m_modelClient ? CopyObject(m_modelClient) : m_clientFactory.Create<MqttClient>();
     SetUp(client, environment, clientId);
     client->AssignJitterStream(m_jitterStreams + environment.node->GetId());
     environment.node->AddApplication(client);
@@ -259,20 +264,6 @@ MqttNetwork::Secure(Environment environment, const std::string& server) const
                                             environment.strand);
     }
     return environment;
-}
-
-Ptr<MqttClient>
-MqttNetwork::MakeClient() const
-{
-    if (m_clientFactory.GetTypeId() != MqttClient::GetTypeId())
-    {
-        return m_clientFactory.Create<MqttClient>(); // a copy would lack what a subclass adds
-    }
-    if (!m_modelClient)
-    {
-        m_modelClient = m_clientFactory.Create<MqttClient>();
-    }
-    return CopyObject(m_modelClient);
 }
 
 void

@@ -77,11 +77,13 @@ class MqttNetwork
     MqttNetwork();
 
     ObjectFactory& GetBrokerFactory(); //!< of MqttBroker
+    ObjectFactory& GetClientFactory(); //!< of MqttClient
     ObjectFactory& GetCryptoFactory(); //!< of Crypto
 
-    /// @return the factory of MqttClient. It makes the next client, and later ones are copies of
-    /// that, so ask for it again to change it.
-    ObjectFactory& GetClientFactory();
+    /// Has all clients from now on be copies of one that the factory makes now, which is faster
+    /// than
+    /// making each. The factory has to make MqttClient itself, not a subclass.
+    void FixClientFactory();
 
     /// Has every node that is placed from now on speak TLS, and the broker listen on port 8883.
     void SetTls(Ptr<TlsProvisioning> tls);
@@ -135,7 +137,7 @@ class MqttNetwork
   private:
     uint32_t GetNextBroker() const; //!< @return that of the next client
     Environment Secure(Environment environment, const std::string& server) const;
-    Ptr<MqttClient> MakeClient() const;
+
     void SetUp(Ptr<MqttClient> client,
                const Environment& environment,
                const std::string& clientId) const;
@@ -143,7 +145,7 @@ class MqttNetwork
 
     ObjectFactory m_brokerFactory;
     ObjectFactory m_clientFactory;
-    mutable Ptr<MqttClient> m_modelClient; //!< as that factory makes them; null until it is needed
+    Ptr<MqttClient> m_modelClient; //!< null: the factory makes each
     ObjectFactory m_cryptoFactory;
     std::optional<ObjectFactory> m_backlogFactory;
     int64_t m_jitterStreams{0}; //!< the first

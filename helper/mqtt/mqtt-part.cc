@@ -85,6 +85,7 @@ MqttPart::AddNodes()
 void
 MqttPart::Install(int64_t stream)
 {
+    m_mqtt->FixClientFactory();
     m_mqtt->SetJitterStreams(stream + BROKER_STREAMS);
     m_mqtt->InstallBroker(m_network.topology);
     const auto& profile = m_network.scenario.GetText("mqtt.profile");

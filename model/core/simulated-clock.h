@@ -49,8 +49,8 @@ class SimulatedClock : public Scheduler
     /// Makes a SimulatedClock the simulator's scheduler, unless one is.
     static void Use();
 
-    /// @return when the next event is due, even a cancelled one; Time::Max(): there is none. Use
-    /// was called.
+    /// @return when the next event is due, even a cancelled one; Time::Max(): there is none.
+    /// Without Use, it is now.
     static Time GetNextTime();
 
     SimulatedClock();

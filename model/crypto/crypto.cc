@@ -73,6 +73,12 @@ Crypto::Stream::Draw()
     return std::get<RngStream>(m_state).RandU01();
 }
 
+uint32_t
+Crypto::Stream::DrawWord()
+{
+    return static_cast<uint32_t>(Draw() * 0x1p32);
+}
+
 TypeId
 Crypto::GetTypeId()
 {
@@ -102,13 +108,14 @@ Crypto::SetExecution(std::string execution)
         return false;
     }
     m_modelled = execution == "modelled";
+    const auto draw = [this] { return m_bytes.DrawWord(); };
     if (m_modelled)
     {
-        m_execution = std::make_unique<ModelledCrypto>(GetRandomBytes());
+        m_execution = std::make_unique<ModelledCrypto>(RandomBytes(draw));
     }
     else
     {
-        m_execution = std::make_unique<OpensslCrypto>(GetRandomBytes());
+        m_execution = std::make_unique<OpensslCrypto>(RandomBytes(draw));
     }
     return true;
 }
@@ -150,7 +157,7 @@ Crypto::IsModelled() const
 RandomBytes
 Crypto::GetRandomBytes() const
 {
-    return RandomBytes([this] { return static_cast<uint32_t>(m_bytes.Draw() * 0x1p32); });
+    return RandomBytes([self = Ptr<const Crypto>(this)] { return self->m_bytes.DrawWord(); });
 }
 
 double

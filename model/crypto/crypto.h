@@ -115,8 +115,7 @@ class Crypto : public Object
     // The functions below serve protocols that do their cryptography themselves, such as TLS.
 
     bool IsModelled() const;
-    /// @return the source of random bytes for keys, nonces and the like. It must not outlive this
-    /// object.
+    /// @return the source of random bytes for keys, nonces and the like.
     RandomBytes GetRandomBytes() const;
     /// Draws one number from the cost stream, as every operation does.
     /// @return the quantile of the operation's cost, in [0, 1)
@@ -131,6 +130,7 @@ class Crypto : public Object
         Stream();
         void Assign(int64_t stream); //!< -1: the next automatic one
         double Draw();               //!< @return a number in [0, 1)
+        uint32_t DrawWord();
 
       private:
         struct Origin
