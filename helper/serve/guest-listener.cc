@@ -8,6 +8,7 @@
 
 #include "ns3/crypto.h"
 #include "ns3/host-helper.h"
+#include "ns3/object-factory.h"
 #include "ns3/scenario-point.h"
 #include "ns3/string.h"
 
