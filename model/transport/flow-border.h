@@ -58,13 +58,13 @@ class FlowBorder
     struct Letter
     {
         Kind kind;
-        MessageChannel::CloseReason reason; //!< of ENDED
-        uint16_t port;                      //!< of ASKED
-        uint32_t attempt;                   //!< likewise
-        uint32_t from;                      //!< node
-        uint32_t to;
-        uint64_t connection;
-        FlowNetwork::Traffic traffic; //!< of the node `to`, as the sender has counted it
+        MessageChannel::CloseReason reason{}; //!< of ENDED
+        uint16_t port{0};                     //!< of ASKED
+        uint32_t attempt{0};                  //!< likewise
+        uint32_t from{0};                     //!< node
+        uint32_t to{0};
+        uint64_t connection{0};
+        FlowNetwork::Traffic traffic{}; //!< of the node `to`, as the sender has counted it
     };
 
     void Ask(Ptr<FlowChannel> client, uint16_t port, uint32_t attempt);

@@ -3,7 +3,6 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Real MQTT clients at the simulated broker, and simulated clients at a real one."""
 
-import signal
 import ssl
 import statistics
 import subprocess
@@ -131,7 +130,7 @@ def test_example_sensor_gets_its_readings_through_the_outage(tmp_path):
                 while not heard >= set(range(1, 14)):
                     heard.add(int(office.read()[1].removeprefix(b"\0\x0cfield/sensor")))
             finally:
-                sensor.send_signal(signal.SIGINT)
+                sensor.terminate()  # a job in the background ignores Ctrl-C
             said = sensor.stdout.read()
 
     assert "connection lost" in said and "reading 1 acknowledged after" in said

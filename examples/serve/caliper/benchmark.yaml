@@ -11,6 +11,6 @@ test:
       rateControl: *rate
       workload: { module: caliper/create.js }
     - label: read
-      txNumber: 600
+      txNumber: 450
       rateControl: *rate
       workload: { module: caliper/read.js }

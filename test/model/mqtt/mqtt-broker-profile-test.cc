@@ -50,7 +50,8 @@ constexpr char SMALL_PROFILE[] = "name: small\n"
 std::string
 WriteFile(const std::string& text)
 {
-    const auto path = testing::TempDir() + "mqtt-broker-profile-test.yaml";
+    const std::string test = testing::UnitTest::GetInstance()->current_test_info()->name();
+    const auto path = testing::TempDir() + test + "-broker-profile.yaml"; // tests run side by side
     std::ofstream(path, std::ios::binary) << text;
     return path;
 }
