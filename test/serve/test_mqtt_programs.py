@@ -144,7 +144,7 @@ def test_simulated_devices_load_a_real_broker(tmp_path, fidelity):
                 "subscribers: { qos: 1 } }\n")
     with subprocess.Popen(["mosquitto", "-p", str(port)], stderr=subprocess.PIPE, text=True) as broker:
         try:
-            assert any("running" in line for line in broker.stderr)
+            assert any(line.endswith(" running\n") for line in broker.stderr)
             witness = Client(port, "witness").subscribe("telemetry/#")
             with Served(tmp_path, scenario, "--broker", f"127.0.0.1:{port}", "--speed", SPEED) as served:
                 served.wait()
