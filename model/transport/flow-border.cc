@@ -124,18 +124,19 @@ FlowBorder::Read(uint32_t from, const Letter& letter, const PartitionMail::Enclo
     {
         return; // the end that is here has ended, and has said so
     }
-    const auto standIn = found->second;
+    StandIn& standIn = *found->second;
+    const Ptr<StandIn> alive(&standIn); // it may end
     if (letter.kind == Kind::CONNECTED)
     {
-        Connect(*standIn);
+        Connect(standIn);
     }
     else if (letter.kind == Kind::MESSAGES)
     {
-        Bring(from, *standIn, messages);
+        Bring(from, standIn, messages);
     }
     else
     {
-        End(*standIn, letter.reason);
+        End(standIn, letter.reason);
     }
 }
 
