@@ -129,8 +129,8 @@ OrdererLedger::Begin(const Work& work)
                                  *m_context.environment.signer,
                                  DrawNonce(*m_context.random),
                                  signing);
-    m_context.environment.process->Submit(m_context.costs->write.Of(block.GetBytes().GetSize()) +
-                                              signing,
+    const Time cost = m_context.costs->write.Of(block.GetBytes().GetSize()) + signing;
+    m_context.environment.process->Submit(cost,
                                           m_life.Bind([this, block = std::move(block)] {
                                               Synchronise(block, m_context.costs->blockSyncs);
                                           }));

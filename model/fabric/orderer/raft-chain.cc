@@ -247,7 +247,8 @@ RaftChain::TakeSubmission()
 {
     auto submission = std::move(m_submissions.front());
     m_submissions.pop_front();
-    Begin(m_context.costs->order.Of(submission.envelope.GetSize()),
+    const Time cost = m_context.costs->order.Of(submission.envelope.GetSize());
+    Begin(cost,
           [this, submission = std::move(submission)] { Handle(submission); });
 }
 
