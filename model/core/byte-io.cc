@@ -6,6 +6,7 @@
 
 #include "byte-io.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace ns3
@@ -14,60 +15,23 @@ namespace iotledger
 {
 
 ByteWriter::ByteWriter(std::size_t expected)
+    : m_room(SharedBytes::Allocate(expected))
 {
-    m_bytes.reserve(expected);
 }
 
 void
-ByteWriter::StoreTail()
+ByteWriter::MakeRoom(std::size_t size)
 {
-    if (!m_shared.IsEmpty())
+    const SharedBytes tail = std::move(m_tail);
+    const std::size_t needed = m_size + tail.GetSize() + size;
+    if (needed > m_room.m_headSize || m_room.m_storage->users > 1) // a writer may be a copy
     {
-        const auto size = m_bytes.size();
-        m_bytes.resize(size + m_shared.GetSize());
-        m_shared.CopyTo(m_bytes.data() + size);
-        m_shared = {};
+        const SharedBytes larger = SharedBytes::Allocate(std::max(needed, 2 * m_size));
+        std::copy_n(m_room.m_head, m_size, const_cast<uint8_t*>(larger.m_head));
+        m_room = larger;
     }
-    m_bytes.resize(m_bytes.size() + m_zeros);
-    m_zeros = 0;
-}
-
-inline ByteWriter&
-ByteWriter::BigEndian(uint64_t value, std::size_t size)
-{
-    if (m_zeros > 0 || !m_shared.IsEmpty())
-    {
-        StoreTail();
-    }
-    for (std::size_t left = size; left > 0; --left)
-    {
-        m_bytes.push_back(static_cast<uint8_t>(value >> (8 * (left - 1))));
-    }
-    return *this;
-}
-
-ByteWriter&
-ByteWriter::U8(uint8_t value)
-{
-    return BigEndian(value, sizeof(value));
-}
-
-ByteWriter&
-ByteWriter::U16(uint16_t value)
-{
-    return BigEndian(value, sizeof(value));
-}
-
-ByteWriter&
-ByteWriter::U32(uint32_t value)
-{
-    return BigEndian(value, sizeof(value));
-}
-
-ByteWriter&
-ByteWriter::U64(uint64_t value)
-{
-    return BigEndian(value, sizeof(value));
+    tail.CopyTo(const_cast<uint8_t*>(m_room.m_head) + m_size);
+    m_size += tail.GetSize();
 }
 
 ByteWriter&
@@ -75,8 +39,7 @@ ByteWriter::Bytes(const uint8_t* data, std::size_t size)
 {
     if (size > 0) // nothing written leaves a virtual tail virtual
     {
-        StoreTail();
-        m_bytes.insert(m_bytes.end(), data, data + size);
+        std::copy_n(data, size, Extend(size));
     }
     return *this;
 }
@@ -93,109 +56,29 @@ ByteWriter::Bytes(const SharedBytes& bytes)
     constexpr std::size_t LONG = 4096; // [B]
     if (bytes.GetHeadSize() < LONG)
     {
-        Bytes(bytes.GetHead(), bytes.GetHeadSize());
-        m_zeros += bytes.GetZeroTail();
+        Bytes(bytes.m_head, bytes.m_headSize);
+        m_tail.m_zeroTail += bytes.m_zeroTail;
+        return *this;
     }
-    else
+    if (!m_tail.IsEmpty())
     {
-        StoreTail();
-        m_shared = bytes;
+        MakeRoom(0);
     }
+    m_tail = bytes;
     return *this;
 }
 
 SharedBytes
 ByteWriter::Take()
 {
-    SharedBytes bytes(std::exchange(m_bytes, {}));
-    if (!m_shared.IsEmpty())
+    SharedBytes bytes = m_size > 0 ? std::move(m_room) : SharedBytes();
+    bytes.m_headSize = std::exchange(m_size, 0);
+    if (m_tail.m_headSize > 0)
     {
-        bytes = bytes.Join(std::exchange(m_shared, {}).WithZeros(std::exchange(m_zeros, 0)));
+        return bytes.Join(std::exchange(m_tail, {}));
     }
-    else if (m_zeros > 0)
-    {
-        bytes = bytes.WithZeros(std::exchange(m_zeros, 0));
-    }
+    bytes.m_zeroTail = std::exchange(m_tail.m_zeroTail, 0);
     return bytes;
-}
-
-ByteReader::ByteReader(SharedBytes bytes)
-    : m_bytes(std::move(bytes))
-{
-}
-
-bool
-ByteReader::Advance(uint64_t size)
-{
-    if (size > GetRemaining())
-    {
-        m_failed = true;
-        m_offset = m_bytes.GetSize();
-        return false;
-    }
-    m_offset += size;
-    return true;
-}
-
-template <typename Integer>
-Integer
-ByteReader::BigEndian()
-{
-    return Advance(sizeof(Integer)) ? m_bytes.GetInteger<Integer>(m_offset - sizeof(Integer)) : 0;
-}
-
-uint8_t
-ByteReader::U8()
-{
-    return BigEndian<uint8_t>();
-}
-
-uint16_t
-ByteReader::U16()
-{
-    return BigEndian<uint16_t>();
-}
-
-uint32_t
-ByteReader::U32()
-{
-    return BigEndian<uint32_t>();
-}
-
-uint64_t
-ByteReader::U64()
-{
-    return BigEndian<uint64_t>();
-}
-
-SharedBytes
-ByteReader::Bytes(uint64_t size)
-{
-    return Advance(size) ? m_bytes.Slice(m_offset - size, size) : SharedBytes();
-}
-
-std::string
-ByteReader::Text(uint64_t size)
-{
-    return Bytes(size).ToString();
-}
-
-SharedBytes
-ByteReader::Rest()
-{
-    return Bytes(GetRemaining());
-}
-
-uint64_t
-ByteReader::GetRemaining() const
-{
-    return m_bytes.GetSize() - m_offset;
-}
-
-bool
-ByteReader::Failed() const
-{
-    return m_failed;
 }
 
 } // namespace iotledger

@@ -13,6 +13,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace ns3
@@ -45,12 +46,15 @@ class ByteWriter
     SharedBytes Take();
 
   private:
-    void StoreTail(); //!< copies what stands behind m_bytes
-    ByteWriter& BigEndian(uint64_t value, std::size_t size);
+    uint8_t* Extend(std::size_t size); //!< @return where the next @p size bytes go
+    void MakeRoom(std::size_t size);   //!< for so many more, behind the tail, which it stores
 
-    std::vector<uint8_t> m_bytes;
-    SharedBytes m_shared; //!< a long string behind m_bytes
-    uint64_t m_zeros{0};  //!< [B] virtual zeros behind that
+    template <typename Integer>
+    ByteWriter& BigEndian(Integer value);
+
+    SharedBytes m_room;    //!< what is written, and the room behind it
+    std::size_t m_size{0}; //!< [B] written
+    SharedBytes m_tail;    //!< behind these: virtual zeros, or a long string
 };
 
 /**
@@ -85,6 +89,128 @@ class ByteReader
     uint64_t m_offset{0};
     bool m_failed{false};
 };
+
+inline uint8_t*
+ByteWriter::Extend(std::size_t size)
+{
+    if (size > m_room.m_headSize - m_size || !m_tail.IsEmpty() || m_room.m_storage->users > 1)
+    {
+        MakeRoom(size);
+    }
+    return const_cast<uint8_t*>(m_room.m_head) + std::exchange(m_size, m_size + size);
+}
+
+template <typename Integer>
+inline ByteWriter&
+ByteWriter::BigEndian(Integer value)
+{
+    value = SharedBytes::SwapNetworkOrder(value);
+    std::memcpy(Extend(sizeof(value)), &value, sizeof(value));
+    return *this;
+}
+
+inline ByteWriter&
+ByteWriter::U8(uint8_t value)
+{
+    return BigEndian(value);
+}
+
+inline ByteWriter&
+ByteWriter::U16(uint16_t value)
+{
+    return BigEndian(value);
+}
+
+inline ByteWriter&
+ByteWriter::U32(uint32_t value)
+{
+    return BigEndian(value);
+}
+
+inline ByteWriter&
+ByteWriter::U64(uint64_t value)
+{
+    return BigEndian(value);
+}
+
+inline ByteReader::ByteReader(SharedBytes bytes)
+    : m_bytes(std::move(bytes))
+{
+}
+
+inline bool
+ByteReader::Advance(uint64_t size)
+{
+    if (size > GetRemaining())
+    {
+        m_failed = true;
+        m_offset = m_bytes.GetSize();
+        return false;
+    }
+    m_offset += size;
+    return true;
+}
+
+template <typename Integer>
+inline Integer
+ByteReader::BigEndian()
+{
+    return Advance(sizeof(Integer)) ? m_bytes.GetInteger<Integer>(m_offset - sizeof(Integer)) : 0;
+}
+
+inline uint8_t
+ByteReader::U8()
+{
+    return BigEndian<uint8_t>();
+}
+
+inline uint16_t
+ByteReader::U16()
+{
+    return BigEndian<uint16_t>();
+}
+
+inline uint32_t
+ByteReader::U32()
+{
+    return BigEndian<uint32_t>();
+}
+
+inline uint64_t
+ByteReader::U64()
+{
+    return BigEndian<uint64_t>();
+}
+
+inline SharedBytes
+ByteReader::Bytes(uint64_t size)
+{
+    return Advance(size) ? m_bytes.Slice(m_offset - size, size) : SharedBytes();
+}
+
+inline std::string
+ByteReader::Text(uint64_t size)
+{
+    return Bytes(size).ToString();
+}
+
+inline SharedBytes
+ByteReader::Rest()
+{
+    return Bytes(GetRemaining());
+}
+
+inline uint64_t
+ByteReader::GetRemaining() const
+{
+    return m_bytes.GetSize() - m_offset;
+}
+
+inline bool
+ByteReader::Failed() const
+{
+    return m_failed;
+}
 
 } // namespace iotledger
 } // namespace ns3

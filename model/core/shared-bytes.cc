@@ -15,18 +15,18 @@ namespace ns3
 namespace iotledger
 {
 
-namespace
+template <typename Value>
+struct SharedBytes::Holder : Storage
 {
+    /// @return one that has one user
+    static Holder* Make(Value value)
+    {
+        const auto destroy = [](Storage* own) { delete static_cast<Holder*>(own); };
+        return new Holder{{1, destroy}, std::move(value)};
+    }
 
-/// Copies the text as a whole: from one type to another, vectors copy byte by byte.
-std::vector<uint8_t>
-AsBytes(std::string_view text)
-{
-    const auto* first = reinterpret_cast<const uint8_t*>(text.data());
-    return {first, first + text.size()};
-}
-
-} // namespace
+    Value value;
+};
 
 /// Two strings, one behind the other; the second is empty once they are gathered in the first.
 struct SharedBytes::Joined
@@ -40,15 +40,30 @@ SharedBytes::SharedBytes(std::vector<uint8_t> bytes)
 {
     if (m_headSize > 0)
     {
-        auto storage = std::make_shared<const std::vector<uint8_t>>(std::move(bytes));
-        const uint8_t* first = storage->data();
-        m_head = std::shared_ptr<const uint8_t>(std::move(storage), first);
+        auto* holder = Holder<std::vector<uint8_t>>::Make(std::move(bytes));
+        m_storage = holder;
+        m_head = holder->value.data();
     }
 }
 
 SharedBytes::SharedBytes(std::string_view text)
-    : SharedBytes(AsBytes(text))
+    : SharedBytes(Allocate(text.size()))
 {
+    text.copy(reinterpret_cast<char*>(const_cast<uint8_t*>(m_head)), text.size());
+}
+
+SharedBytes
+SharedBytes::Allocate(std::size_t size)
+{
+    SharedBytes result;
+    if (size > 0)
+    {
+        const auto destroy = [](Storage* own) { ::operator delete(own); };
+        result.m_storage = new (::operator new(sizeof(Storage) + size)) Storage{1, destroy};
+        result.m_head = reinterpret_cast<const uint8_t*>(result.m_storage + 1);
+        result.m_headSize = size;
+    }
+    return result;
 }
 
 SharedBytes
@@ -66,9 +81,7 @@ SharedBytes::Join(const SharedBytes& rest) const
     }
     SharedBytes result;
     result.m_zeroTail = GetSize() + rest.GetSize();
-    auto joined = std::make_shared<Joined>(Joined{*this, rest});
-    const auto* place = reinterpret_cast<const uint8_t*>(joined.get());
-    result.m_head = std::shared_ptr<const uint8_t>(std::move(joined), place);
+    result.m_storage = Holder<Joined>::Make({*this, rest});
     return result;
 }
 
@@ -97,7 +110,7 @@ SharedBytes::GetUnstored(uint64_t offset, std::size_t size) const
 SharedBytes::Joined&
 SharedBytes::GetJoined() const
 {
-    return *reinterpret_cast<Joined*>(const_cast<uint8_t*>(m_head.get()));
+    return static_cast<Holder<Joined>*>(m_storage)->value;
 }
 
 void
@@ -106,13 +119,15 @@ SharedBytes::Gather() const
     auto& [first, second] = GetJoined();
     if (!second.IsEmpty())
     {
-        std::vector<uint8_t> bytes(first.GetSize() + second.GetHeadSize());
-        first.CopyTo(bytes.data());
-        std::copy_n(second.GetHead(), second.GetHeadSize(), bytes.data() + first.GetSize());
-        first = SharedBytes(std::move(bytes)).WithZeros(second.GetZeroTail());
+        const auto bytes = Allocate(first.GetSize() + second.GetHeadSize());
+        auto* const out = const_cast<uint8_t*>(bytes.m_head);
+        first.CopyTo(out);
+        std::copy_n(second.GetHead(), second.GetHeadSize(), out + first.GetSize());
+        first = bytes.WithZeros(second.GetZeroTail());
         second = {};
     }
-    const SharedBytes whole = first; // which may go with the last of the copies
+    SharedBytes whole = first; // which may go with the last of the copies
+    std::swap(m_storage, whole.m_storage);
     m_head = whole.m_head;
     m_headSize = whole.m_headSize;
     m_zeroTail = whole.m_zeroTail;
@@ -131,25 +146,12 @@ SharedBytes::WithZeros(uint64_t zeros) const
 }
 
 SharedBytes
-SharedBytes::Slice(uint64_t offset, uint64_t length) const
+SharedBytes::SliceJoined(uint64_t begin, uint64_t size) const
 {
-    const uint64_t begin = std::min(offset, GetSize());
-    const uint64_t size = std::min(length, GetSize() - begin);
-    if (IsJoined())
-    {
-        const auto& [first, second] = GetJoined();
-        const uint64_t own = first.GetSize() - std::min(begin, first.GetSize());
-        const uint64_t skipped = begin - std::min(begin, first.GetSize());
-        return first.Slice(begin, size).Join(second.Slice(skipped, size - std::min(own, size)));
-    }
-    SharedBytes result;
-    if (begin < m_headSize && size > 0)
-    {
-        result.m_headSize = std::min<uint64_t>(size, m_headSize - begin);
-        result.m_head = std::shared_ptr<const uint8_t>(m_head, m_head.get() + begin);
-    }
-    result.m_zeroTail = size - result.m_headSize;
-    return result;
+    const auto& [first, second] = GetJoined();
+    const uint64_t own = first.GetSize() - std::min(begin, first.GetSize());
+    const uint64_t skipped = begin - std::min(begin, first.GetSize());
+    return first.Slice(begin, size).Join(second.Slice(skipped, size - std::min(own, size)));
 }
 
 void
@@ -171,8 +173,12 @@ SharedBytes::ToVector() const
 std::string
 SharedBytes::ToString() const
 {
-    std::string text(GetSize(), 0);
-    std::copy_n(GetHead(), GetHeadSize(), reinterpret_cast<uint8_t*>(text.data()));
+    const auto* head = reinterpret_cast<const char*>(GetHead());
+    std::string text(head, head + m_headSize);
+    if (m_zeroTail > 0)
+    {
+        text.append(m_zeroTail, 0);
+    }
     return text;
 }
 

@@ -9,11 +9,14 @@
 
 #include "ns3/assert.h"
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <cstring>
 #include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace ns3
@@ -32,12 +35,16 @@ namespace iotledger
  * Two strings can be joined without copying them, until someone asks for their head: a broker sends
  * each newcomer all keys so far, in packets that differ in their topic alone.
  *
- * All offsets and sizes are in bytes.
+ * All offsets and sizes are in bytes. As with ns-3's Ptr, only one thread at a time may use copies.
  */
 class SharedBytes
 {
   public:
     SharedBytes() = default;
+    SharedBytes(const SharedBytes& other) noexcept;
+    SharedBytes(SharedBytes&& other) noexcept;
+    SharedBytes& operator=(SharedBytes other) noexcept;
+    ~SharedBytes();
 
     /// Takes over @p bytes as the head; no virtual tail.
     explicit SharedBytes(std::vector<uint8_t> bytes);
@@ -81,7 +88,24 @@ class SharedBytes
     friend bool operator!=(const SharedBytes& a, const SharedBytes& b);
 
   private:
+    friend class ByteWriter;
+
+    /// What the copies of a string share. The bytes, or what holds them, come behind it.
+    struct Storage
+    {
+        std::size_t users;
+        void (*destroy)(Storage*);
+    };
+
+    template <typename Value>
+    struct Holder;
     struct Joined;
+
+    template <typename Integer>
+    static Integer SwapNetworkOrder(Integer value); //!< to it, or from it
+
+    static SharedBytes Allocate(std::size_t size); //!< @return bytes that are yet to be written
+    SharedBytes SliceJoined(uint64_t begin, uint64_t size) const;
 
     uint8_t GetUnstored(uint64_t offset) const; //!< @return a byte behind the stored ones
     uint64_t GetUnstored(uint64_t offset, std::size_t size) const; //!< as GetInteger
@@ -89,17 +113,83 @@ class SharedBytes
     Joined& GetJoined() const; //!< if it is
     void Gather() const;       //!< stores joined strings as one, for all copies
 
-    /// The first byte; it owns the storage it points into. If no bytes are stored: null or a
-    /// Joined.
-    mutable std::shared_ptr<const uint8_t> m_head;
+    mutable Storage* m_storage{nullptr}; //!< if no bytes are stored: null, or that of a Joined
+    mutable const uint8_t* m_head{nullptr};
     mutable std::size_t m_headSize{0}; //!< [B] stored
     mutable uint64_t m_zeroTail{0};    //!< [B] virtual zeros behind the stored bytes, or joined
 };
 
+template <typename Integer>
+inline Integer
+SharedBytes::SwapNetworkOrder(Integer value)
+{
+    constexpr bool isNetworks = __BYTE_ORDER__ == __ORDER_BIG_ENDIAN__; // GCC's and Clang's
+    return isNetworks ? value : static_cast<Integer>(__builtin_bswap64(value) >> (64 - 8 * sizeof(value)));
+}
+
+inline SharedBytes::SharedBytes(const SharedBytes& other) noexcept
+    : m_storage(other.m_storage),
+      m_head(other.m_head),
+      m_headSize(other.m_headSize),
+      m_zeroTail(other.m_zeroTail)
+{
+    if (m_storage)
+    {
+        ++m_storage->users;
+    }
+}
+
+inline SharedBytes::SharedBytes(SharedBytes&& other) noexcept
+    : m_storage(std::exchange(other.m_storage, nullptr)),
+      m_head(std::exchange(other.m_head, nullptr)),
+      m_headSize(std::exchange(other.m_headSize, 0)),
+      m_zeroTail(std::exchange(other.m_zeroTail, 0))
+{
+}
+
+inline SharedBytes&
+SharedBytes::operator=(SharedBytes other) noexcept
+{
+    std::swap(m_storage, other.m_storage);
+    m_head = other.m_head;
+    m_headSize = other.m_headSize;
+    m_zeroTail = other.m_zeroTail;
+    return *this;
+}
+
+inline SharedBytes::~SharedBytes()
+{
+    if (m_storage && --m_storage->users == 0)
+    {
+        m_storage->destroy(m_storage);
+    }
+}
+
 inline bool
 SharedBytes::IsJoined() const
 {
-    return m_headSize == 0 && m_head;
+    return m_headSize == 0 && m_storage;
+}
+
+inline SharedBytes
+SharedBytes::Slice(uint64_t offset, uint64_t length) const
+{
+    const uint64_t begin = std::min(offset, GetSize());
+    const uint64_t size = std::min(length, GetSize() - begin);
+    SharedBytes result;
+    if (begin < m_headSize && size > 0)
+    {
+        result.m_storage = m_storage;
+        ++m_storage->users;
+        result.m_head = m_head + begin;
+        result.m_headSize = std::min<uint64_t>(size, m_headSize - begin);
+    }
+    else if (IsJoined())
+    {
+        result = SliceJoined(begin, size);
+    }
+    result.m_zeroTail = size - result.m_headSize;
+    return result;
 }
 
 inline uint64_t
@@ -121,7 +211,7 @@ SharedBytes::GetHead() const
     {
         Gather();
     }
-    return m_head.get();
+    return m_head;
 }
 
 inline std::size_t
@@ -148,7 +238,7 @@ inline uint8_t
 SharedBytes::operator[](uint64_t offset) const
 {
     NS_ASSERT_MSG(offset < GetSize(), "offset " << offset << " in " << GetSize() << " bytes");
-    return offset < m_headSize ? m_head.get()[offset] : GetUnstored(offset);
+    return offset < m_headSize ? m_head[offset] : GetUnstored(offset);
 }
 
 template <typename Integer>
@@ -159,14 +249,9 @@ SharedBytes::GetInteger(uint64_t offset) const
     {
         return static_cast<Integer>(GetUnstored(offset, sizeof(Integer)));
     }
-    const uint8_t* bytes = m_head.get() + offset;
     Integer value = 0;
-#pragma GCC unroll 8 // the compiler then reads all at once
-    for (std::size_t i = 0; i < sizeof(Integer); ++i)
-    {
-        value = static_cast<Integer>(value << 8 | bytes[i]);
-    }
-    return value;
+    std::memcpy(&value, m_head + offset, sizeof(value));
+    return SwapNetworkOrder(value);
 }
 
 } // namespace iotledger

@@ -54,6 +54,19 @@ TEST(ByteWriter, IsEmptyAfterTake)
     EXPECT_EQ(writer.U8(8).Take(), SharedBytes(std::vector<uint8_t>{8}));
 }
 
+TEST(ByteWriter, WritesApartFromItsCopy)
+{
+    ByteWriter one;
+    one.Bytes("ab");
+    ByteWriter other = one;
+
+    one.Bytes("c");
+    other.Bytes("d");
+
+    EXPECT_EQ(one.Take().ToString(), "abc");
+    EXPECT_EQ(other.Take().ToString(), "abd");
+}
+
 TEST(ByteWriter, KeepsAVirtualTailVirtual)
 {
     ByteWriter writer;
