@@ -7,8 +7,10 @@
 #ifndef RESULT_CACHE_H
 #define RESULT_CACHE_H
 
+#include <algorithm>
 #include <cstddef>
 #include <string>
+#include <string_view>
 #include <unordered_map>
 #include <utility>
 
@@ -53,9 +55,20 @@ class ResultCache
     }
 
   private:
+    /// Of long bytes it reads only the ends, which have a name and a signature or key.
+    struct Hash
+    {
+        std::size_t operator()(std::string_view bytes) const
+        {
+            const std::size_t size = std::min<std::size_t>(bytes.size(), 256);
+            const std::hash<std::string_view> hash;
+            return 31 * hash(bytes.substr(0, size)) + hash(bytes.substr(bytes.size() - size));
+        }
+    };
+
     std::size_t m_limit;
     std::size_t m_size{0}; //!< [B] of the arguments
-    std::unordered_map<std::string, Result> m_results;
+    std::unordered_map<std::string, Result, Hash> m_results;
 };
 
 } // namespace iotledger

@@ -12,6 +12,7 @@
 #include "openssl-trust.h"
 
 #include "ns3/abort.h"
+#include "ns3/byte-io.h"
 #include "ns3/post-quantum.h"
 
 #include <algorithm>
@@ -155,12 +156,15 @@ SetExpectations(X509_VERIFY_PARAM* parameters,
     }
 }
 
+namespace
+{
+
 CertificateVerdict
-JudgeCertificates(const std::vector<SharedBytes>& chain,
-                  const CertificateTrust& trust,
-                  CertificatePurpose purpose,
-                  const std::string& name,
-                  int64_t time)
+AskOpenssl(const std::vector<SharedBytes>& chain,
+           const CertificateTrust& trust,
+           CertificatePurpose purpose,
+           const std::string& name,
+           int64_t time)
 {
     const ErrorScope errors;
     const CertificateStack certificates(sk_X509_new_null());
@@ -191,6 +195,27 @@ JudgeCertificates(const std::vector<SharedBytes>& chain,
     SetExpectations(X509_STORE_CTX_get0_param(context.get()), trust, name, time);
     X509_verify_cert(context.get());
     return ToVerdict(X509_STORE_CTX_get_error(context.get()));
+}
+
+} // namespace
+
+CertificateVerdict
+JudgeCertificates(const std::vector<SharedBytes>& chain,
+                  const CertificateTrust& trust,
+                  CertificatePurpose purpose,
+                  const std::string& name,
+                  int64_t time)
+{
+    ByteWriter question;
+    question.U8(static_cast<uint8_t>(purpose)).U64(time).U64(name.size()).Bytes(name);
+    for (const auto& der : chain)
+    {
+        question.U64(der.GetSize()).Bytes(der);
+    }
+    const std::string key = question.Take().ToString();
+    auto& verdicts = trust.Read().verdicts;
+    const auto* known = verdicts.Find(key);
+    return known ? *known : verdicts.Keep(key, AskOpenssl(chain, trust, purpose, name, time));
 }
 
 std::optional<SignatureKey>

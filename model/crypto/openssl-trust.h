@@ -10,6 +10,7 @@
 #include "openssl-library.h"
 
 #include "ns3/certificate-chain.h"
+#include "ns3/result-cache.h"
 
 #include <string>
 #include <vector>
@@ -25,6 +26,9 @@ struct OpensslTrust
     std::vector<SharedBytes> anchors;
     std::vector<SharedBytes> revocationLists;
     X509Store store; //!< null: not needed yet
+
+    /// By all that JudgeCertificates was asked: the clients of a server judge the same chain.
+    ResultCache<CertificateVerdict> verdicts{1 << 20};
 };
 
 /// Sets the @p time and owner's @p name for which OpenSSL checks a chain, and whether it checks
