@@ -11,6 +11,7 @@
 #include "round-measurement.h"
 
 #include "ns3/command-line.h"
+#include "ns3/direct-simulator.h"
 #include "ns3/flow-transport.h"
 #include "ns3/key-experiment.h"
 #include "ns3/key-faults.h"
@@ -60,6 +61,7 @@ main(int argc, char* argv[])
     commandLine.AddValue("packets", "Whether packets travel, or whole messages", hasPackets);
     commandLine.Parse(argc, argv);
 
+    DirectSimulator::Use(); // as a scenario's run does
     RoundMeasurement measurement;
     auto experiment = CreateObject<KeyExperiment>();
     experiment->SetAttribute("Devices", UintegerValue(devices));

@@ -8,6 +8,7 @@
 
 #include "ns3/access-links.h"
 #include "ns3/application.h"
+#include "ns3/direct-simulator.h"
 #include "ns3/flow-transport.h"
 #include "ns3/global-value.h"
 #include "ns3/map-scheduler.h"
@@ -47,7 +48,6 @@ PartMaker::PartMaker(const std::string& section, void (*make)(Simulation&))
 
 Simulation::World::World()
 {
-    Simulator::Run(); // with no events yet: until the first Run, ns-3 keeps a list of every Time
     TypeIdValue chosen;
     GlobalValue::GetValueByName("SchedulerType", chosen);
     // ns-3's default, and what the driver has in its place: the order of events is the same, and
@@ -55,8 +55,10 @@ Simulation::World::World()
     if (chosen.Get() == MapScheduler::GetTypeId() ||
         chosen.Get() == PriorityQueueScheduler::GetTypeId())
     {
-        SimulatedClock::Use();
+        DirectSimulator::Use();
+        SimulatedClock::Use(); // if a simulator was there already
     }
+    Simulator::Run(); // with no events yet: until the first Run, ns-3 keeps a list of every Time
 }
 
 Simulation::World::~World()

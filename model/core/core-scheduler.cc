@@ -6,6 +6,7 @@
 
 #include "core-scheduler.h"
 
+#include "ns3/direct-simulator.h"
 #include "ns3/event-impl.h"
 #include "ns3/simulator.h"
 
@@ -17,30 +18,6 @@ namespace ns3
 {
 namespace iotledger
 {
-
-/// The event that ends a run on a core. It owns the task, which a scheduled lambda would copy.
-class CoreScheduler::RunEnd : public EventImpl
-{
-  public:
-    RunEnd(Ptr<CoreScheduler> scheduler, Ptr<RunQueue> queue, RunQueue::Work work, Time run)
-        : m_scheduler(std::move(scheduler)),
-          m_queue(std::move(queue)),
-          m_work(std::move(work)),
-          m_run(run)
-    {
-    }
-
-  private:
-    void Notify() override
-    {
-        m_scheduler->EndRun(*m_queue, m_work, m_run);
-    }
-
-    Ptr<CoreScheduler> m_scheduler;
-    Ptr<RunQueue> m_queue;
-    RunQueue::Work m_work;
-    Time m_run;
-};
 
 CoreScheduler::CoreScheduler(Settings settings)
     : m_settings(settings)
@@ -88,7 +65,7 @@ CoreScheduler::Add(const Ptr<RunQueue>& queue,
     RunQueue::Work work{duration, std::move(done), m_submitted++};
     if (queue->IsIdle())
     {
-        work.left += queue->GetWakeUpCost(Simulator::Now(), m_busy < m_settings.cores);
+        work.left += queue->GetWakeUpCost(GetNow(), m_busy < m_settings.cores);
         queue->virtualTime =
             std::max(queue->virtualTime, GetLeastVirtualTime() - m_settings.sleeperCredit);
     }
@@ -170,12 +147,15 @@ CoreScheduler::Run(RunQueue& queue)
     work.left -= run;
     if (!work.begun)
     {
-        work.begun = Simulator::Now();
+        work.begun = GetNow();
     }
     queue.virtualTime += TimeStep(std::llround(run.GetTimeStep() / queue.weight));
-    queue.Start(Simulator::Now());
+    queue.Start(GetNow());
     ++m_busy;
-    Simulator::Schedule(run, Ptr<EventImpl>(Create<RunEnd>(this, &queue, std::move(work), run)));
+    ScheduleTask(run,
+                 [self = Ptr<CoreScheduler>(this), &queue, work = std::move(work), run]() mutable {
+                     self->EndRun(queue, work, run);
+                 });
 }
 
 void
@@ -186,7 +166,7 @@ CoreScheduler::EndRun(RunQueue& queue, RunQueue::Work& work, Time run)
     {
         work.done(); // still on its core, so that what this submits finds the process awake
     }
-    queue.Stop(Simulator::Now(), run);
+    queue.Stop(GetNow(), run);
     --m_busy;
     if (work.life == queue.life && isDone)
     {
@@ -194,7 +174,7 @@ CoreScheduler::EndRun(RunQueue& queue, RunQueue::Work& work, Time run)
     }
     else if (work.life == queue.life)
     {
-        queue.Resume(std::move(work), Simulator::Now());
+        queue.Resume(std::move(work), GetNow());
     }
     Dispatch();
     m_changed();
@@ -262,7 +242,7 @@ CoreScheduler::GetBusyTime() const
     Time busy;
     for (const auto& queue : m_queues)
     {
-        busy += queue->GetBusyTime(Simulator::Now());
+        busy += queue->GetBusyTime(GetNow());
     }
     return busy;
 }

@@ -73,7 +73,6 @@ class CoreScheduler : public SimpleRefCount<CoreScheduler>
              std::deque<RunQueue::Work>& line,
              Time duration,
              Executor::Task done);
-    class RunEnd;
 
     void Dispatch();                //!< gives free cores work
     void Activate(RunQueue& queue); //!< has Choose consider a process that got work

@@ -9,11 +9,12 @@
 #include "ns3/abort.h"
 #include "ns3/assert.h"
 #include "ns3/core-scheduler.h"
+#include "ns3/direct-simulator.h"
 #include "ns3/double.h"
 #include "ns3/event-impl.h"
 #include "ns3/log.h"
+#include "ns3/prefetch.h"
 #include "ns3/run-queue.h"
-#include "ns3/simulator.h"
 #include "ns3/string.h"
 #include "ns3/uinteger.h"
 
@@ -28,26 +29,6 @@ namespace iotledger
 
 NS_LOG_COMPONENT_DEFINE("Host");
 NS_OBJECT_ENSURE_REGISTERED(Host);
-
-/// The event that ends a task. It owns the task's callback, which a scheduled lambda would copy.
-class Host::Completion : public EventImpl
-{
-  public:
-    Completion(Host* host, Task&& done)
-        : m_host(host),
-          m_done(std::move(done))
-    {
-    }
-
-  private:
-    void Notify() override
-    {
-        m_host->Finish(m_done);
-    }
-
-    Ptr<Host> m_host;
-    Task m_done;
-};
 
 TypeId
 Host::GetTypeId()
@@ -105,9 +86,9 @@ Host::Host(const Host& model)
     : Executor(model),
       m_cores(model.m_cores),
       m_speed(model.m_speed),
-      m_isFair(model.m_isFair),
       m_slice(model.m_slice),
-      m_sleeperCredit(model.m_sleeperCredit)
+      m_sleeperCredit(model.m_sleeperCredit),
+      m_isFair(model.m_isFair)
 {
 }
 
@@ -189,18 +170,19 @@ Host::Submit(Time duration, Task done)
         SubmitTo(m_ownQueue, duration, std::move(done));
         return;
     }
-    const Time coreTime = GetCoreTime(duration);
+    Prefetch(GetStrandLoads().data());
+    const int64_t coreTime = GetCoreTime(duration).GetTimeStep();
     m_submitted += coreTime;
     ++m_unfinished;
-    Simulator::Schedule(Reserve(coreTime),
-                        Ptr<EventImpl>(Create<Completion>(this, std::move(done))));
+    ScheduleTask(TimeStep(Reserve(coreTime)),
+                 [self = Ptr<Host>(this), done = std::move(done)] { self->Finish(done); });
     ReportUtilization();
 }
 
-Time
-Host::Reserve(Time duration)
+inline int64_t
+Host::Reserve(int64_t duration)
 {
-    const Time now = Simulator::Now();
+    const int64_t now = DirectSimulator::GetSteps();
     if (m_freeAt.size() < m_cores)
     {
         m_freeAt.push_back(now); // a core not used so far
@@ -209,7 +191,7 @@ Host::Reserve(Time duration)
     {
         std::pop_heap(m_freeAt.begin(), m_freeAt.end(), std::greater<>());
     }
-    const Time end = m_freeAt.back() = std::max(now, m_freeAt.back()) + duration;
+    const int64_t end = m_freeAt.back() = std::max(now, m_freeAt.back()) + duration;
     if (m_freeAt.size() > 1)
     {
         std::push_heap(m_freeAt.begin(), m_freeAt.end(), std::greater<>());
@@ -228,7 +210,7 @@ Host::Finish(const Task& done)
     ReportUtilization();
 }
 
-void
+inline void
 Host::ReportUtilization()
 {
     if (const uint32_t busy = GetBusyCores(); busy != m_reported)
@@ -263,13 +245,13 @@ Host::GetBusyTime() const
         return m_scheduler->GetBusyTime();
     }
     // A core that becomes free later than now is busy from now until then without a gap.
-    const Time now = Simulator::Now();
-    Time busy = m_submitted;
-    for (const Time& freeAt : m_freeAt)
+    const int64_t now = DirectSimulator::GetSteps();
+    int64_t busy = m_submitted;
+    for (const int64_t freeAt : m_freeAt)
     {
-        busy -= std::max(freeAt - now, Time(0));
+        busy -= std::max<int64_t>(freeAt - now, 0);
     }
-    return busy;
+    return TimeStep(busy);
 }
 
 Time
@@ -279,7 +261,7 @@ Host::GetWait() const
     {
         return m_scheduler->GetWaitingWork() / static_cast<int64_t>(m_cores);
     }
-    return m_unfinished > m_cores ? m_freeAt.front() - Simulator::Now() : Time();
+    return m_unfinished > m_cores ? TimeStep(m_freeAt.front()) - GetNow() : Time();
 }
 
 } // namespace iotledger

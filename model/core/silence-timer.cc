@@ -6,19 +6,12 @@
 
 #include "silence-timer.h"
 
-#include "ns3/simulator.h"
-
 #include <utility>
 
 namespace ns3
 {
 namespace iotledger
 {
-
-SilenceTimer::~SilenceTimer()
-{
-    Stop();
-}
 
 void
 SilenceTimer::Start(Time limit, LastActivity last, ExpiredCallback expired, Looks looks)
@@ -34,7 +27,7 @@ SilenceTimer::Start(Time limit, LastActivity last, ExpiredCallback expired, Look
 void
 SilenceTimer::Stop()
 {
-    m_event.Cancel();
+    m_alarm.Cancel();
 }
 
 void
@@ -43,16 +36,16 @@ SilenceTimer::Arm(Time delay)
     if (m_looks.interval.IsStrictlyPositive())
     {
         const int64_t interval = m_looks.interval.GetTimeStep();
-        const int64_t late = (Simulator::Now() + delay - m_looks.first).GetTimeStep() % interval;
+        const int64_t late = (GetNow() + delay - m_looks.first).GetTimeStep() % interval;
         delay += TimeStep(late > 0 ? interval - late : 0);
     }
-    m_event = Simulator::Schedule(delay, &SilenceTimer::RunOut, this);
+    m_alarm.Set(delay, [this] { RunOut(); });
 }
 
 void
 SilenceTimer::RunOut()
 {
-    const Time idle = Simulator::Now() - m_last();
+    const Time idle = GetNow() - m_last();
     if (idle < m_limit)
     {
         Arm(m_limit - idle);

@@ -7,7 +7,7 @@
 #ifndef SILENCE_TIMER_H
 #define SILENCE_TIMER_H
 
-#include "ns3/event-id.h"
+#include "ns3/alarm.h"
 #include "ns3/nstime.h"
 
 #include <functional>
@@ -38,8 +38,6 @@ class SilenceTimer
         Time interval;
     };
 
-    ~SilenceTimer();
-
     /**
      * Starts the timer. Call this while the simulation runs.
      * @param limit the longest idle time, greater than 0
@@ -55,7 +53,7 @@ class SilenceTimer
     void Arm(Time delay);
     void RunOut();
 
-    EventId m_event;
+    Alarm m_alarm;
     Time m_limit;
     Looks m_looks;
     LastActivity m_last;

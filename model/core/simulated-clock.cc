@@ -23,8 +23,9 @@ NS_OBJECT_ENSURE_REGISTERED(SimulatedClock);
 namespace
 {
 
-constexpr std::size_t ROW_LENGTH = 128; //!< [events] at most
-constexpr std::size_t NEAR = 3; //!< [events] at the row's early end, where most new ones belong
+// How far from each end of the row an event may enter it [events]. Only the speed depends on it.
+constexpr std::size_t EARLY_REACH = 16;
+constexpr std::size_t LATE_REACH = 4;
 
 std::atomic<uint64_t> g_latest{0}; //!< [ns], ns-3's resolution unless a program sets another
 bool g_isRunning{false};           //!< known to the thread that simulates
@@ -82,6 +83,7 @@ SimulatedClock::GetNextTime()
 }
 
 SimulatedClock::SimulatedClock()
+    : m_row(256)
 {
     g_clock = this;
     g_isRunning = true;
@@ -93,57 +95,95 @@ SimulatedClock::~SimulatedClock()
     g_clock = g_clock == this ? nullptr : g_clock;
 }
 
+bool
+SimulatedClock::Entry::operator>(const Entry& other) const
+{
+    return key > other.key;
+}
+
+inline SimulatedClock::Entry&
+SimulatedClock::At(std::size_t place)
+{
+    return m_row[(m_first + place) & (m_row.size() - 1)];
+}
+
 void
 SimulatedClock::Insert(const Event& event)
 {
-    if (m_row.size() == ROW_LENGTH)
+    Add({event.key, event.impl, nullptr});
+}
+
+void
+SimulatedClock::Add(const Entry& entry)
+{
+    if (m_length == m_row.size())
     {
-        const bool isLatest = event > m_row.front();
-        m_heap.push_back(isLatest ? event : m_row.front());
-        std::push_heap(m_heap.begin(), m_heap.end(), std::greater<>());
-        if (isLatest)
-        {
-            return;
-        }
-        m_row.erase(m_row.begin());
+        std::rotate(m_row.data(), &At(0), m_row.data() + m_length);
+        m_row.resize(2 * m_length);
+        m_first = 0;
     }
-    if (m_row.empty() || event < m_row.back())
+    Entry* const ring = m_row.data();
+    const std::size_t mask = m_row.size() - 1;
+    const std::size_t end = m_first + m_length;
+    std::size_t place = end;
+    if (m_length <= LATE_REACH || entry > ring[(end - LATE_REACH) & mask])
     {
-        m_row.push_back(event);
+        for (; place != m_first && ring[(place - 1) & mask] > entry; --place)
+        {
+            ring[place & mask] = ring[(place - 1) & mask];
+        }
+    }
+    else if (m_length <= EARLY_REACH || ring[(m_first + EARLY_REACH) & mask] > entry)
+    {
+        for (place = --m_first; entry > ring[(place + 1) & mask]; ++place)
+        {
+            ring[place & mask] = ring[(place + 1) & mask];
+        }
+    }
+    else
+    {
+        AddToHeap(entry);
+        AddToHeap(At(--m_length)); // so that timers do not block the late end for long
         return;
     }
-    const bool isNear = m_row.size() > NEAR && event < *(m_row.end() - NEAR - 1);
-    const auto first = isNear ? m_row.end() - NEAR : m_row.begin();
-    m_row.insert(std::upper_bound(first, m_row.end() - 1, event, std::greater<>()), event);
+    ring[place & mask] = entry;
+    ++m_length;
+}
+
+void
+SimulatedClock::AddToHeap(const Entry& entry)
+{
+    m_heap.push_back(entry);
+    std::push_heap(m_heap.begin(), m_heap.end(), std::greater<>());
 }
 
 bool
 SimulatedClock::IsEmpty() const
 {
-    return m_row.empty() && m_heap.empty();
+    return m_length == 0 && m_heap.empty();
 }
 
-bool
+inline bool
 SimulatedClock::IsNextInRow() const
 {
-    return !m_row.empty() && (m_heap.empty() || m_row.back() < m_heap.front());
+    return m_length > 0 && (m_heap.empty() || m_heap.front() > m_row[m_first & (m_row.size() - 1)]);
 }
 
 Scheduler::Event
 SimulatedClock::PeekNext() const
 {
-    return IsNextInRow() ? m_row.back() : m_heap.front();
+    const Entry& next = IsNextInRow() ? m_row[m_first & (m_row.size() - 1)] : m_heap.front();
+    return {static_cast<EventImpl*>(next.target), next.key};
 }
 
 void
 SimulatedClock::Remove(const Event& event)
 {
-    const auto isIt = [&event](const Event& other) { return other.key.m_uid == event.key.m_uid; };
-    if (const auto inRow = std::find_if(m_row.begin(), m_row.end(), isIt); inRow != m_row.end())
+    for (; m_length > 0; --m_length)
     {
-        m_row.erase(inRow);
-        return;
+        m_heap.push_back(At(m_length - 1));
     }
+    const auto isIt = [&event](const Entry& other) { return other.key.m_uid == event.key.m_uid; };
     m_heap.erase(std::remove_if(m_heap.begin(), m_heap.end(), isIt), m_heap.end());
     std::make_heap(m_heap.begin(), m_heap.end(), std::greater<>());
 }
@@ -151,14 +191,25 @@ SimulatedClock::Remove(const Event& event)
 Scheduler::Event
 SimulatedClock::RemoveNext()
 {
+    const Entry next = TakeNext();
+    return {static_cast<EventImpl*>(next.target), next.key};
+}
+
+SimulatedClock::Entry
+SimulatedClock::TakeNext()
+{
     const bool isInRow = IsNextInRow();
-    if (!isInRow)
+    const Entry next = isInRow ? At(0) : m_heap.front();
+    if (isInRow)
+    {
+        ++m_first;
+        --m_length;
+    }
+    else
     {
         std::pop_heap(m_heap.begin(), m_heap.end(), std::greater<>());
+        m_heap.pop_back();
     }
-    auto& events = isInRow ? m_row : m_heap;
-    const Event next = events.back();
-    events.pop_back();
     if (g_isRunning)
     {
         g_latest.store(next.key.m_ts, std::memory_order_relaxed);

@@ -21,9 +21,9 @@ namespace iotledger
  * @ingroup iot-ledger
  * @brief Keeps events in order, and tells other threads how far the simulation is.
  *
- * The order is that of all of ns-3's schedulers. Most events are due soon after they are made, and
- * before all timers, so a heap would take each to its top. Here they wait in a short sorted row,
- * and the heap gets only the latest of them when the row is full.
+ * The order is that of all of ns-3's schedulers. Most events are due before nearly all others, as
+ * the end of a task is, or after nearly all, as the next message over a link is. These wait in a
+ * sorted row that is open at both ends. A heap takes the rest.
  *
  * ns-3's own Simulator::Now is for the thread that simulates alone. One number is written for each
  * event, and nothing is scheduled, so that a run is the same whoever looks.
@@ -42,8 +42,7 @@ class SimulatedClock : public Scheduler
     static void Stop();
 
     /// Has @p watcher called after every 16 events, by the thread that simulates. It may stop the
-    /// simulator, and
-    /// schedules nothing. @param watcher null: none
+    /// simulator, and schedules nothing. @param watcher null: none
     static void SetWatcher(void (*watcher)());
 
     /// Makes a SimulatedClock the simulator's scheduler, unless one is.
@@ -63,10 +62,27 @@ class SimulatedClock : public Scheduler
     void Remove(const Event& event) override;
 
   private:
-    bool IsNextInRow() const;
+    friend class DirectSimulator;
 
-    std::vector<Event> m_row;  //!< the earliest is the last
-    std::vector<Event> m_heap; //!< the earliest is the first
+    struct Entry
+    {
+        EventKey key;
+        void* target;
+        void (*end)(void* target, bool happens); //!< null unless a DirectSimulator has added it
+
+        bool operator>(const Entry& other) const;
+    };
+
+    void Add(const Entry& entry);
+    void AddToHeap(const Entry& entry);
+    Entry TakeNext();
+    bool IsNextInRow() const;
+    Entry& At(std::size_t place); //!< in the row; 0 is the earliest
+
+    std::vector<Entry> m_row;  //!< a ring whose size is a power of two
+    std::size_t m_first{0};    //!< where the row begins in the ring
+    std::size_t m_length{0};   //!< of the row
+    std::vector<Entry> m_heap; //!< the earliest is the first
     uint32_t m_count{0};       //!< of events so far
 };
 

@@ -7,6 +7,7 @@
 #include "strand.h"
 
 #include "ns3/abort.h"
+#include "ns3/direct-simulator.h"
 #include "ns3/log.h"
 #include "ns3/pointer.h"
 #include "ns3/simulator.h"
@@ -72,51 +73,62 @@ Strand::Submit(Time duration, Executor::Task done)
     {
         Simulator::ScheduleDestroy(&Strand::DropCallbacks, Ptr<Strand>(this));
     }
-    if (m_busy)
+    if (m_state == State::IDLE)
+    {
+        m_done.swap(done);
+        Start(duration);
+    }
+    else if (m_state == State::CALLING && m_queue.empty())
+    {
+        m_done.swap(done);
+        m_next = duration;
+        m_state = State::FOLLOWED;
+    }
+    else
     {
         m_queue.push_back({duration, std::move(done)});
         GetLoad().wait += duration;
     }
-    else
-    {
-        Start(duration, std::move(done));
-    }
 }
 
 void
-Strand::Start(Time duration, Executor::Task&& done)
+Strand::Start(const Time& duration)
 {
     NS_ABORT_MSG_IF(!m_executor, "Strand: attribute Executor must be set before work is submitted");
-    m_busy = true;
-    m_started = Simulator::Now();
-    m_done.swap(done);
+    m_state = State::RUNNING;
+    m_started = GetNow();
     m_executor->Submit(duration, [this] { Finish(); }); // see m_isBound
 }
 
 void
 Strand::Finish()
 {
-    // The strand stays busy during the callback, so tasks submitted there queue behind the others.
+    m_state = State::CALLING; // tasks that the callback submits queue behind the others
     if (const Executor::Task done = std::exchange(m_done, nullptr); done)
     {
         done();
     }
-    m_busy = false;
+    const bool isFollowed = std::exchange(m_state, State::IDLE) == State::FOLLOWED;
     if (!m_executor) // it was disposed of
     {
         return;
     }
-    GetLoad().busy += Simulator::Now() - m_started;
-    if (!m_queue.empty())
+    GetLoad().busy += GetNow() - m_started;
+    if (isFollowed)
     {
-        Work next = std::move(m_queue.front());
+        Start(m_next);
+    }
+    else if (!m_queue.empty())
+    {
+        const Time duration = m_queue.front().duration;
+        m_done.swap(m_queue.front().done);
         m_queue.pop_front();
-        GetLoad().wait -= next.duration;
-        Start(next.duration, std::move(next.done));
+        GetLoad().wait -= duration;
+        Start(duration);
     }
 }
 
-ResourceLoad&
+inline ResourceLoad&
 Strand::GetLoad()
 {
     auto& loads = m_executor->m_strandLoads;
@@ -144,7 +156,7 @@ Strand::DropCallbacks()
 std::size_t
 Strand::GetQueueLength() const
 {
-    return m_queue.size();
+    return m_queue.size() + (m_state == State::FOLLOWED ? 1 : 0);
 }
 
 Ptr<Executor>

@@ -62,8 +62,16 @@ class Strand : public Object
         Executor::Task done;
     };
 
+    enum class State : uint8_t
+    {
+        IDLE,
+        RUNNING,
+        CALLING,  //!< the callback of the task that has run
+        FOLLOWED, //!< which has submitted the next one: that needs no place in the queue
+    };
+
     void SetExecutor(Ptr<Executor> executor);
-    void Start(Time duration, Executor::Task&& done);
+    void Start(const Time& duration); //!< the task whose callback is in m_done
     void Finish();
     ResourceLoad& GetLoad(); //!< @return its entry at the executor
     void DropCallbacks();    //!< drops the callbacks, which may own objects that own this one
@@ -72,8 +80,9 @@ class Strand : public Object
     std::list<Work> m_queue;
     Executor::Task m_done;         //!< of the running task
     Time m_started;                //!< the running task
+    Time m_next;                   //!< duration of the task that follows, if one does
     uint32_t m_number{UINT32_MAX}; //!< of its ResourceLoad; this value: it has none yet
-    bool m_busy{false};
+    State m_state{State::IDLE};
     bool m_isBound{false}; //!< Simulator::Destroy calls DropCallbacks; until then this lives
 };
 

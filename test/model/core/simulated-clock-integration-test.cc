@@ -48,7 +48,7 @@ TEST(SimulatedClock, KeepsTheOrderOfNs3sScheduler)
     uint64_t now = 0;
     Scheduler::Event toRemove{};
 
-    // The queue grows far beyond the row, and runs empty again.
+    // The queue grows far beyond the reach of the row's ends, and runs empty again.
     for (uint32_t uid = 1; uid < 5000 || !reference->IsEmpty(); ++uid)
     {
         if (uid < 5000 && (random() % 10 < (uid % 1000 < 500 ? 7U : 3U) || reference->IsEmpty()))
