@@ -80,7 +80,7 @@ FlowBorder::~FlowBorder()
 void
 FlowBorder::Ask(Ptr<FlowChannel> client, uint16_t port, uint32_t attempt)
 {
-    const auto standIn = AddStandIn(m_nextConnection++, client->m_peerNode, client->m_node);
+    const auto standIn = AddStandIn(m_nextConnection++, client->m_route.to, client->m_route.from);
     standIn->asking = client;
     Post(*standIn, {Kind::ASKED, {}, port, attempt});
 }
@@ -91,7 +91,7 @@ FlowBorder::AddStandIn(uint64_t connection, uint32_t node, uint32_t own)
     const auto standIn = CreateObject<StandIn>();
     standIn->border = this;
     standIn->connection = connection;
-    standIn->Open(m_transport->m_settings, nullptr, node, own, Address());
+    standIn->Open(m_transport->m_settings, nullptr, node, own, 0);
     standIn->SetClosedCallback([this, ended = PeekPointer(standIn)](auto reason) {
         Post(*ended, {Kind::ENDED, reason});
         m_standIns.erase(ended->connection);
@@ -102,8 +102,8 @@ FlowBorder::AddStandIn(uint64_t connection, uint32_t node, uint32_t own)
 void
 FlowBorder::Post(const StandIn& standIn, Letter letter, const PartitionMail::Enclosures& messages)
 {
-    letter.from = standIn.m_peerNode;
-    letter.to = standIn.m_node;
+    letter.from = standIn.m_route.to;
+    letter.to = standIn.m_route.from;
     letter.connection = standIn.connection;
     letter.traffic = m_network.GetTraffic(letter.to);
     m_network.AddTraffic(letter.to, {-letter.traffic.sent, -letter.traffic.received});
@@ -179,7 +179,7 @@ FlowBorder::Bring(uint32_t from, StandIn& standIn, const PartitionMail::Enclosur
         return;
     }
     const Time now = Simulator::Now();
-    end->TakeAnswer(now - end->m_latency / 2 - end->m_lead, now);
+    end->TakeAnswer(now.GetTimeStep() - end->m_latency / 2 - end->m_lead, now.GetTimeStep());
 
     uint64_t bytes = 0;
     for (const auto& message : messages)
@@ -188,8 +188,9 @@ FlowBorder::Bring(uint32_t from, StandIn& standIn, const PartitionMail::Enclosur
     }
     const uint32_t size = m_transport->m_settings->segmentSize;
     bytes += (bytes + size - 1) / size * FlowChannel::HEADERS;
-    const Time wait =
-        m_network.Occupy(end->m_node, bytes, m_freeAlone[uint64_t{from} << 32 | end->m_node]);
+    const Time wait = m_network.Occupy(end->m_route.from,
+                                       bytes,
+                                       m_freeAlone[uint64_t{from} << 32 | end->m_route.from]);
     if (wait.IsZero() && standIn.lastBrought < now)
     {
         end->Receive(messages);

@@ -6,8 +6,9 @@
 
 #include "flow-channel.h"
 
+#include "ns3/inet-socket-address.h"
 #include "ns3/linux-tcp-socket.h"
-#include "ns3/simulator.h"
+#include "ns3/prefetch.h"
 
 #include <algorithm>
 #include <utility>
@@ -26,28 +27,6 @@ constexpr uint64_t PIECE = 16384; //!< [B] that a program reads at a time, and a
 constexpr int64_t LONGEST_TIMEOUT = 120; //!< [s] Linux, TCP_RTO_MAX
 
 } // namespace
-
-/// The event that brings messages. It owns them, where a scheduled lambda would copy them.
-class FlowChannel::Arrival : public EventImpl
-{
-  public:
-    static void Plan(Time delay, FlowChannel* receiver, Messages&& messages)
-    {
-        const auto arrival = Create<Arrival>();
-        arrival->m_receiver = receiver;
-        arrival->m_messages.swap(messages);
-        Simulator::Schedule(delay, Ptr<EventImpl>(arrival));
-    }
-
-  private:
-    void Notify() override
-    {
-        m_receiver->Receive(m_messages);
-    }
-
-    Ptr<FlowChannel> m_receiver;
-    Messages m_messages;
-};
 
 TypeId
 FlowChannel::GetTypeId()
@@ -71,21 +50,21 @@ FlowChannel::Open(std::shared_ptr<const FlowSettings> settings,
                   std::shared_ptr<const MessageFraming> framing,
                   uint32_t node,
                   uint32_t peerNode,
-                  const Address& peer)
+                  uint16_t peerPort)
 {
     m_settings = std::move(settings);
     m_framing = std::move(framing);
-    m_node = node;
-    m_peerNode = peerNode;
-    m_peer = peer;
+    m_route = m_settings->network->FindRoute(node, peerNode);
+    m_peerPort = peerPort;
     m_window = m_settings->initialCwnd;
     m_noDelay = m_settings->noDelay;
     m_sendBuffer = m_settings->sendBuffer;
     m_receiveBuffer = m_settings->receiveBuffer;
-    m_latency = m_settings->network->GetLatency(node, peerNode, HEADERS) +
-                m_settings->network->GetLatency(peerNode, node, HEADERS);
+    m_latency = (m_settings->network->GetLatency(node, peerNode, HEADERS) +
+                 m_settings->network->GetLatency(peerNode, node, HEADERS))
+                    .GetTimeStep();
     m_roundTrip = m_latency;
-    m_lead = m_settings->network->GetLead(peerNode);
+    m_lead = m_settings->network->GetLead(peerNode).GetTimeStep();
 }
 
 void
@@ -104,7 +83,7 @@ FlowChannel::HandleConnected()
     }
     Ptr<FlowChannel> alive(this);
     m_state = State::CONNECTED;
-    m_lastReceived = Simulator::Now(); // the peer has answered
+    m_lastReceived = DirectSimulator::GetSteps(); // the peer has answered
     if (m_connected)
     {
         m_connected();
@@ -149,12 +128,15 @@ FlowChannel::Send(const SharedBytes& message)
     {
         return;
     }
+    Prefetch(m_flights.data());
+    Prefetch(m_other);
+    m_settings->network->PrefetchLinks(m_route);
     m_waiting.push_back(message);
     m_waitingBytes += message.GetSize();
     m_hasBacklog = m_hasBacklog || GetBacklog() > 0;
-    if (m_state == State::CONNECTED && !m_push)
+    if (m_state == State::CONNECTED && !m_push.IsSet())
     {
-        PlanPush(Time()); // what else is sent now joins it
+        PlanPush(0); // what else is sent now joins it
     }
 }
 
@@ -170,7 +152,7 @@ FlowChannel::GetBacklog() const
     {
         return 0;
     }
-    const Time now = Simulator::Now();
+    const Steps now = DirectSimulator::GetSteps();
     uint64_t taken = m_waitingBytes; // by TCP, whose buffer has what is not acknowledged, too
     for (const auto& flight : m_flights)
     {
@@ -185,7 +167,7 @@ FlowChannel::Close()
     m_closing = true;
     if (m_state == State::CONNECTING && m_waitingBytes == 0)
     {
-        Simulator::ScheduleNow(&FlowChannel::End, Ptr<FlowChannel>(this), CloseReason::RESET);
+        PlanEnd(this, DirectSimulator::GetSteps(), CloseReason::RESET);
     }
     else if (m_state == State::CONNECTED && m_waitingBytes == 0 && !Stall())
     {
@@ -202,19 +184,18 @@ FlowChannel::Abort()
         return;
     }
     Ptr<FlowChannel> other(m_other);
-    if (other && !m_settings->network->Carries(m_node, m_peerNode))
+    if (other && !m_settings->network->Carries(m_route.from, m_route.to))
     {
         other->m_isForgotten = true;
     }
     else if (other)
     {
         auto& network = *m_settings->network;
-        network.Count(m_node, m_peerNode, HEADERS);
-        const Time arrival =
-            std::max(Simulator::Now() + network.GetLatency(m_node, m_peerNode, HEADERS),
-                     m_lastArrival);
-        Simulator::Schedule(arrival - Simulator::Now(),
-                            [other] { other->End(CloseReason::RESET); });
+        network.Count(m_route.from, m_route.to, HEADERS);
+        const Steps way = network.GetLatency(m_route.from, m_route.to, HEADERS).GetTimeStep();
+        PlanEnd(other,
+                std::max(DirectSimulator::GetSteps() + way, m_lastArrival),
+                CloseReason::RESET);
     }
     Leave();
 }
@@ -222,15 +203,17 @@ FlowChannel::Abort()
 Address
 FlowChannel::GetPeer() const
 {
-    return m_state == State::ENDED ? Address() : m_peer;
+    const InetSocketAddress peer(FlowNetwork::GetAddress(m_route.to), m_peerPort);
+    return m_state == State::ENDED ? Address() : Address(peer);
 }
 
 Time
 FlowChannel::GetLastReceived() const
 {
-    const Time now = Simulator::Now();
-    return m_receivingSince < now ? std::max(m_lastReceived, std::min(now, m_receivingUntil))
-                                  : m_lastReceived;
+    const Steps now = DirectSimulator::GetSteps();
+    return TimeStep(m_receivingSince < now
+                        ? std::max(m_lastReceived, std::min(now, m_receivingUntil))
+                        : m_lastReceived);
 }
 
 void
@@ -243,13 +226,17 @@ FlowChannel::DoDispose()
 bool
 FlowChannel::Stall()
 {
-    if (!m_isStalled && !m_settings->network->Carries(m_node, m_peerNode))
+    if (!m_isStalled && !m_settings->network->Carries(m_route.from, m_route.to))
     {
         m_isStalled = true;
         SendInVain();
         // The first attempt is a probe, after which the time-out does not double (RFC 8985, 7.3).
-        const Time timeout = GetTimeout();
-        Simulator::Schedule(timeout, &FlowChannel::Retransmit, Ptr<FlowChannel>(this), 0, timeout);
+        const Steps timeout = GetTimeout();
+        Simulator::Schedule(TimeStep(timeout),
+                            &FlowChannel::Retransmit,
+                            Ptr<FlowChannel>(this),
+                            0,
+                            timeout);
     }
     return m_isStalled;
 }
@@ -260,11 +247,11 @@ FlowChannel::SendInVain()
     const auto size =
         static_cast<uint32_t>(std::min<uint64_t>(m_waitingBytes, m_settings->segmentSize)) +
         HEADERS;
-    m_settings->network->Send(m_node, m_peerNode, {1, size, size, size});
+    m_settings->network->Send(m_route, {1, size, size, size});
 }
 
 void
-FlowChannel::Retransmit(uint32_t attempt, Time wait)
+FlowChannel::Retransmit(uint32_t attempt, Steps wait)
 {
     if (m_state == State::ENDED)
     {
@@ -278,10 +265,10 @@ FlowChannel::Retransmit(uint32_t attempt, Time wait)
         }
         End(CloseReason::TIMED_OUT);
     }
-    else if (m_settings->network->Carries(m_node, m_peerNode))
+    else if (m_settings->network->Carries(m_route.from, m_route.to))
     {
         m_isStalled = false;
-        TakeAcknowledged(Simulator::Now());
+        TakeAcknowledged(DirectSimulator::GetSteps());
         ShrinkWindow();
         m_window = 1; // RFC 5681, section 3.1: the loss window
         Push();
@@ -289,48 +276,51 @@ FlowChannel::Retransmit(uint32_t attempt, Time wait)
     else
     {
         SendInVain();
-        Simulator::Schedule(wait,
+        Simulator::Schedule(TimeStep(wait),
                             &FlowChannel::Retransmit,
                             Ptr<FlowChannel>(this),
                             attempt + 1,
-                            std::min(wait * 2, Seconds(LONGEST_TIMEOUT)));
+                            std::min(wait * 2, Seconds(LONGEST_TIMEOUT).GetTimeStep()));
     }
 }
 
 void
-FlowChannel::PlanPush(Time delay)
+FlowChannel::PlanPush(Steps delay)
 {
-    CancelPush();
-    m_push = Ptr<EventImpl>(MakeEvent(&FlowChannel::Push, this), false);
-    Simulator::Schedule(delay, m_push);
+    m_push.Set(TimeStep(delay), [this] { Push(); });
 }
 
 void
-FlowChannel::CancelPush()
+FlowChannel::PlanArrival(Steps at, Messages&& messages)
 {
-    if (m_push)
-    {
-        m_push->Cancel();
-        m_push = nullptr;
-    }
+    ScheduleTask(TimeStep(at - DirectSimulator::GetSteps()),
+                 [other = Ptr<FlowChannel>(m_other), messages = std::move(messages)] {
+                     other->Receive(messages);
+                 });
+}
+
+void
+FlowChannel::PlanEnd(Ptr<FlowChannel> end, Steps at, CloseReason reason)
+{
+    ScheduleTask(TimeStep(at - DirectSimulator::GetSteps()), [end, reason] { end->End(reason); });
 }
 
 void
 FlowChannel::Push()
 {
-    CancelPush();
+    m_push.Cancel();
     if ((m_waitingBytes > 0 || m_closing) && Stall())
     {
         return;
     }
-    const Time now = Simulator::Now();
+    const Steps now = DirectSimulator::GetSteps();
     TakeAcknowledged(now);
     if (m_flights.empty())
     {
         RestartWindow(now);
         if (m_cubic)
         {
-            m_cubic->HandlePauseEnd(now);
+            m_cubic->HandlePauseEnd(TimeStep(now));
         }
     }
     const uint64_t room = GetRoom();
@@ -372,8 +362,8 @@ FlowChannel::Push()
     }
     if (m_waitingBytes > 0)
     {
-        const auto comesFirst = [](const Flight& a, const Flight& b) { return a.acked < b.acked; };
-        const auto next = std::min_element(m_flights.begin(), m_flights.end(), comesFirst);
+        const auto next = m_hasOvertaking ? std::min_element(m_flights.begin(), m_flights.end())
+                                          : m_flights.begin();
         PlanPush(next->acked - now);
     }
     else if (m_closing)
@@ -405,7 +395,7 @@ FlowChannel::GetRoom()
     {
         return 0;
     }
-    return std::min((m_window - m_flyingSegments) * m_settings->segmentSize,
+    return std::min(uint64_t{m_window - m_flyingSegments} * m_settings->segmentSize,
                     buffer - m_flyingBytes);
 }
 
@@ -417,32 +407,32 @@ FlowChannel::GetSendBuffer() const
 }
 
 void
-FlowChannel::TakeAcknowledged(Time now)
+FlowChannel::TakeAcknowledged(Steps now)
 {
-    uint64_t segments = 0;
+    uint32_t segments = 0;
     uint64_t bytes = 0;
-    for (const auto& flight : m_flights)
+    auto end = m_flights.begin();
+    for (; end != m_flights.end() && (end->acked <= now || m_hasOvertaking); ++end)
     {
-        if (flight.acked <= now)
+        if (end->acked <= now)
         {
-            m_roundTrip += (flight.acked - flight.sent - m_roundTrip) / 8; // RFC 6298, section 2.3
-            GrowFor(flight, now);
-            segments += flight.segments;
-            bytes += flight.bytes;
+            m_roundTrip += (end->acked - end->sent - m_roundTrip) / 8; // RFC 6298, section 2.3
+            GrowFor(*end, now);
+            segments += end->segments;
+            bytes += end->bytes;
         }
     }
-    if (segments > 0)
-    {
-        const auto isOver = [&now](const Flight& flight) { return flight.acked <= now; };
-        m_flights.erase(std::remove_if(m_flights.begin(), m_flights.end(), isOver),
-                        m_flights.end());
-        m_flyingSegments -= segments;
-        m_flyingBytes -= bytes;
-    }
+    const auto isOver = [now](const Flight& flight) { return flight.acked <= now; };
+    m_flights.erase(m_hasOvertaking ? std::remove_if(m_flights.begin(), end, isOver)
+                                    : m_flights.begin(),
+                    end);
+    m_flyingSegments -= segments;
+    m_flyingBytes -= bytes;
+    m_hasOvertaking = m_hasOvertaking && !m_flights.empty();
 }
 
 void
-FlowChannel::GrowFor(const Flight& flight, Time now)
+FlowChannel::GrowFor(const Flight& flight, Steps now)
 {
     uint32_t acked = flight.segments;
     bool endsSlowStart = false;
@@ -450,12 +440,15 @@ FlowChannel::GrowFor(const Flight& flight, Time now)
     {
         // HyStart ends slow start as in LinuxCubic: when acknowledgements that follow each other
         // closely take half of the shortest round trip, or when the first one comes late.
-        const Time shortest = std::max(m_latency, MilliSeconds(1));
-        const Time train = flight.last - flight.first;
-        const bool isTrain = train > shortest / 2 && train < MilliSeconds(flight.segments);
-        const double share = isTrain ? (shortest / 2).GetDouble() / train.GetDouble() : 1;
-        const bool isLate = flight.first + m_lead - flight.sent >
-                            m_latency / 2 + LinuxCubic::GetDelayThreshold(shortest);
+        const Steps millisecond = MilliSeconds(1).GetTimeStep();
+        const Steps shortest = std::max(m_latency, millisecond);
+        const Steps train = flight.last - flight.first;
+        const Steps half = shortest / 2;
+        const bool isTrain = train > half && train < millisecond * flight.segments;
+        const double share = isTrain ? static_cast<double>(half) / static_cast<double>(train) : 1;
+        const bool isLate =
+            flight.first + m_lead - flight.sent >
+            m_latency / 2 + LinuxCubic::GetDelayThreshold(TimeStep(shortest)).GetTimeStep();
         acked = isLate ? 0 : static_cast<uint32_t>(flight.segments * share);
         endsSlowStart = isTrain || isLate;
     }
@@ -471,8 +464,8 @@ FlowChannel::GrowFor(const Flight& flight, Time now)
         {
             used += other.segments;
             unsent += other.left > flight.acked
-                          ? other.segments * (other.left - flight.acked).GetDouble() /
-                                (other.left - other.sent).GetDouble()
+                          ? other.segments * static_cast<double>(other.left - flight.acked) /
+                                static_cast<double>(other.left - other.sent)
                           : 0;
         }
     }
@@ -487,11 +480,11 @@ FlowChannel::GrowFor(const Flight& flight, Time now)
 }
 
 void
-FlowChannel::Grow(uint32_t acked, Time at, uint32_t used, uint64_t waiting)
+FlowChannel::Grow(uint32_t acked, Steps at, uint32_t used, uint64_t waiting)
 {
     if (m_cubic)
     {
-        m_cubic->HandleAcknowledged(at);
+        m_cubic->HandleAcknowledged(TimeStep(at));
     }
     if (m_window < m_threshold)
     {
@@ -513,19 +506,18 @@ FlowChannel::Grow(uint32_t acked, Time at, uint32_t used, uint64_t waiting)
         if (!m_cubic)
         {
             m_cubic = std::make_unique<CubicWindow>();
-            m_cubic->HandleAcknowledged(at);
+            m_cubic->HandleAcknowledged(TimeStep(at));
         }
-        m_window = m_cubic->Grow(m_window, acked, m_roundTrip, at);
+        m_window = m_cubic->Grow(m_window, acked, TimeStep(m_roundTrip), TimeStep(at));
     }
 }
 
 void
-FlowChannel::RestartWindow(Time now)
+FlowChannel::RestartWindow(Steps now)
 {
     // Linux, tcp_cwnd_restart: the window halves for every time-out that has passed.
-    const Time timeout = GetTimeout();
-    for (Time idle = now - m_lastSent - timeout;
-         idle.IsStrictlyPositive() && m_window > m_settings->initialCwnd;
+    const Steps timeout = GetTimeout();
+    for (Steps idle = now - m_lastSent - timeout; idle > 0 && m_window > m_settings->initialCwnd;
          idle -= timeout)
     {
         m_threshold = std::max(m_threshold, m_window / 4 * 3);
@@ -538,23 +530,24 @@ FlowChannel::Transmit(uint32_t bytes, Messages messages, uint64_t sentOfFirst, b
 {
     auto& network = *m_settings->network;
     const uint32_t size = m_settings->segmentSize;
-    const uint32_t segments = std::max(1u, (bytes + size - 1) / size);
+    const uint32_t segments = bytes <= size ? 1 : (bytes + size - 1) / size;
     const uint32_t last = bytes - (segments - 1) * size;
-    const auto passage = network.Send(m_node,
-                                      m_peerNode,
+    const auto passage = network.Send(m_route,
                                       {segments,
                                        (segments > 1 ? size : bytes) + HEADERS,
                                        last + HEADERS,
                                        uint64_t{bytes} + uint64_t{segments} * HEADERS});
-    const Time now = Simulator::Now();
+    const Steps now = DirectSimulator::GetSteps();
     const bool isLost = m_other && passage.lost > 0;
-    const Time acked = passage.first + m_lead + m_latency / 2;
-    Flight flight{now, passage.first, passage.last, passage.left, acked, segments, bytes, 0, false};
-    Time arrival = passage.last;
+    const Steps first = passage.first.GetTimeStep();
+    const Steps acked = first + m_lead + m_latency / 2;
+    const Steps left = passage.left.GetTimeStep();
+    Steps arrival = passage.last.GetTimeStep();
+    Flight flight{now, first, arrival, left, acked, segments, bytes, 0, false};
     if (isLost)
     {
         arrival = GetRepaired(passage, flight);
-        if (passage.lost == segments && arrival < Time::Max())
+        if (passage.lost == segments && arrival < NEVER)
         {
             flight.first = arrival;
             flight.last = arrival;
@@ -574,25 +567,21 @@ FlowChannel::Transmit(uint32_t bytes, Messages messages, uint64_t sentOfFirst, b
     {
         if (m_isForgotten) // RFC 9293, section 3.5.2
         {
-            Simulator::Schedule(acked - now,
-                                &FlowChannel::End,
-                                Ptr<FlowChannel>(this),
-                                CloseReason::RESET);
+            PlanEnd(this, acked, CloseReason::RESET);
         }
         return;
     }
     const Ptr<FlowChannel> other(m_other);
-    if (isLost || (other->m_held && !other->m_held->empty()))
+    if (isLost || (other->m_gap && !other->m_gap->parts.empty()))
     {
         other->Hold({std::move(messages), now, arrival, segments, isLost, isEnd});
         return;
     }
     if (segments > 1)
     {
-        other->m_lastReceived = other->GetLastReceived();
-        other->m_receivingSince =
-            other->m_receivingUntil < now ? passage.first : other->m_receivingSince;
-        other->m_receivingUntil = passage.last;
+        other->m_lastReceived = other->GetLastReceived().GetTimeStep();
+        other->m_receivingSince = other->m_receivingUntil < now ? first : other->m_receivingSince;
+        other->m_receivingUntil = arrival;
     }
     if (messages.size() > 1 && bytes > PIECE)
     {
@@ -603,11 +592,11 @@ FlowChannel::Transmit(uint32_t bytes, Messages messages, uint64_t sentOfFirst, b
     m_lastArrival = arrival;
     if (isEnd)
     {
-        Simulator::Schedule(arrival - now, [other] { other->HandleEnd(); });
+        ScheduleTask(TimeStep(arrival - now), [other] { other->HandleEnd(); });
     }
     else if (!messages.empty())
     {
-        Arrival::Plan(arrival - now, m_other, std::move(messages));
+        PlanArrival(arrival, std::move(messages));
     }
 }
 
@@ -627,7 +616,7 @@ FlowChannel::Follow(const Flight& flight)
     for (uint32_t i = 1; i <= PARTS; ++i)
     {
         const uint32_t end = flight.segments * i / PARTS;
-        const auto at = [&](Time first, Time last) {
+        const auto at = [&](Steps first, Steps last) {
             return first + (last - first) * int64_t{end} / int64_t{flight.segments};
         };
         part.segments = end - sent;
@@ -643,8 +632,8 @@ FlowChannel::Follow(const Flight& flight)
 void
 FlowChannel::Bring(const Flight& flight, const Messages& messages, uint64_t sentOfFirst)
 {
-    const double duration = (flight.last - flight.first).GetDouble(); // [ns]
-    uint64_t end = 0;                                                 // [B] of the messages so far
+    const auto duration = static_cast<double>(flight.last - flight.first);
+    uint64_t end = 0; // [B] of the messages so far
     uint64_t brought = 0;
     auto begin = messages.begin();
     for (auto next = begin; next != messages.end();)
@@ -653,9 +642,9 @@ FlowChannel::Bring(const Flight& flight, const Messages& messages, uint64_t sent
         ++next;
         if (end - brought >= PIECE || next == messages.end())
         {
-            const auto since = static_cast<uint64_t>(duration * end / flight.bytes);
-            m_lastArrival = std::max(flight.first + NanoSeconds(since), m_lastArrival);
-            Arrival::Plan(m_lastArrival - Simulator::Now(), m_other, Messages(begin, next));
+            const auto since = static_cast<Steps>(duration * end / flight.bytes);
+            m_lastArrival = std::max(flight.first + since, m_lastArrival);
+            PlanArrival(m_lastArrival, Messages(begin, next));
             brought = end;
             begin = next;
         }
@@ -665,12 +654,13 @@ FlowChannel::Bring(const Flight& flight, const Messages& messages, uint64_t sent
 void
 FlowChannel::AwaitAcknowledgements(std::size_t next)
 {
-    const Time back = m_lead + m_latency / 2;
+    const Steps back = m_lead + m_latency / 2;
+    const auto changed = m_flights.begin() + (next - std::min<std::size_t>(next, 2));
     for (; m_other && next < m_flights.size(); ++next)
     {
         auto& flight = m_flights[next];
         auto* before = next > 0 && m_flights[next - 1].isOdd ? &m_flights[next - 1] : nullptr;
-        if (before && before->last + m_settings->delAckTimeout <= flight.first)
+        if (before && before->last + m_settings->delAckTimeout.GetTimeStep() <= flight.first)
         {
             before = nullptr;
         }
@@ -679,8 +669,8 @@ FlowChannel::AwaitAcknowledgements(std::size_t next)
         const uint32_t waiting = flight.segments + (before ? 1 : 0);
         const uint32_t answers = (waiting + 1) / 2 - (before ? 1 : 0);
         const auto change = static_cast<int64_t>(answers) - flight.answers;
-        const Time wait = waiting == 1 ? m_settings->delAckTimeout : Time();
-        m_settings->network->Count(m_peerNode, m_node, change * HEADERS, wait);
+        const Steps wait = waiting == 1 ? m_settings->delAckTimeout.GetTimeStep() : 0;
+        m_settings->network->Count(m_route.to, m_route.from, change * HEADERS, TimeStep(wait));
         flight.answers = answers;
         flight.isOdd = waiting % 2 == 1;
         flight.acked = flight.first + back + wait;
@@ -689,10 +679,11 @@ FlowChannel::AwaitAcknowledgements(std::size_t next)
             before->acked = std::min(before->acked, flight.acked);
         }
     }
+    m_hasOvertaking = m_hasOvertaking || !std::is_sorted(changed, m_flights.end());
 }
 
 void
-FlowChannel::TakeAnswer(Time sent, Time arrival)
+FlowChannel::TakeAnswer(Steps sent, Steps arrival)
 {
     std::size_t next = 0;
     for (; next < m_flights.size() && m_flights[next].last <= sent; ++next)
@@ -703,50 +694,48 @@ FlowChannel::TakeAnswer(Time sent, Time arrival)
     {
         auto& waiting = m_flights[next - 1];
         waiting.isOdd = false;
-        if (sent < waiting.last + m_settings->delAckTimeout) // it needs no acknowledgement
+        if (sent < waiting.last + m_settings->delAckTimeout.GetTimeStep())
         {
-            m_settings->network->Count(m_peerNode, m_node, -static_cast<int64_t>(HEADERS));
+            // It needs no acknowledgement.
+            m_settings->network->Count(m_route.to, m_route.from, -static_cast<int64_t>(HEADERS));
             AwaitAcknowledgements(next);
         }
     }
 }
 
-Time
+FlowChannel::Steps
 FlowChannel::GetRepaired(const FlowNetwork::Passage& passage, const Flight& flight)
 {
     auto& network = *m_settings->network;
-    const double loss = network.GetLoss(m_node, m_peerNode);
-    Time repaired;
-    Time wait = GetTimeout();
+    const double loss = network.GetLoss(m_route.from, m_route.to);
+    Steps repaired = passage.last.GetTimeStep();
+    Steps wait = GetTimeout();
     if (passage.tail < passage.lost || passage.tail == 0)
     {
         // Segments after it tell of the loss.
-        repaired =
-            passage.last + m_latency + GetReorderingWait(flight.segments - passage.lost, Time());
+        repaired += m_latency + GetReorderingWait(flight.segments - passage.lost, 0);
     }
     else if (flight.segments == 1)
     {
         // The timer starts anew when what was sent before is acknowledged (RFC 6298, section 5.3).
-        const Time start = m_flights.empty() ? flight.sent : m_flights.back().acked;
-        repaired = passage.last + std::max(start - flight.sent, Time()) + wait;
+        const Steps start = m_flights.empty() ? flight.sent : m_flights.back().acked;
+        repaired += std::max<Steps>(start - flight.sent, 0) + wait;
     }
     else
     {
-        repaired = passage.last + m_roundTrip * 2; // a probe (RFC 8985, section 7)
+        repaired += m_roundTrip * 2; // a probe (RFC 8985, section 7)
     }
     const uint32_t size = flight.bytes / flight.segments;
-    network.Count(m_node, m_peerNode, int64_t{HEADERS + size} * passage.lost);
+    network.Count(m_route.from, m_route.to, int64_t{HEADERS + size} * passage.lost);
     for (uint32_t attempt = 1; network.Draw(loss); ++attempt)
     {
         if (attempt > m_settings->dataRetries)
         {
-            const Ptr<FlowChannel> self(this);
-            Simulator::Schedule(repaired - Simulator::Now(),
-                                [self] { self->End(CloseReason::TIMED_OUT); });
-            return Time::Max();
+            PlanEnd(this, repaired, CloseReason::TIMED_OUT);
+            return NEVER;
         }
         repaired += wait;
-        wait = std::min(wait * 2, Seconds(LONGEST_TIMEOUT));
+        wait = std::min(wait * 2, Seconds(LONGEST_TIMEOUT).GetTimeStep());
     }
     ShrinkWindow();
     return repaired;
@@ -763,28 +752,29 @@ FlowChannel::ShrinkWindow()
     m_window = m_threshold;
 }
 
-Time
-FlowChannel::GetReorderingWait(uint32_t later, Time after) const
+FlowChannel::Steps
+FlowChannel::GetReorderingWait(uint32_t later, Steps after) const
 {
-    return later < 3 ? std::max(m_latency / 4 - after, Time()) : Time(); // RFC 8985, section 6.2
+    return later < 3 ? std::max<Steps>(m_latency / 4 - after, 0) : 0; // RFC 8985, section 6.2
 }
 
-Time
+FlowChannel::Steps
 FlowChannel::GetTimeout() const
 {
-    return m_roundTrip + m_settings->minRto; // Linux, tcp_set_rto, while round trips vary little
+    // Linux, tcp_set_rto, while round trips vary little.
+    return m_roundTrip + m_settings->minRto.GetTimeStep();
 }
 
 void
 FlowChannel::Hold(Held part)
 {
-    if (!m_held)
+    if (!m_gap)
     {
-        m_held = std::make_unique<std::deque<Held>>();
+        m_gap = std::make_unique<Gap>();
     }
     if (!part.isLost)
     {
-        for (auto& before : *m_held) // this part tells the sender that they are lost
+        for (auto& before : m_gap->parts) // this part tells the sender that they are lost
         {
             if (before.isLost)
             {
@@ -796,14 +786,19 @@ FlowChannel::Hold(Held part)
             }
         }
     }
-    m_held->push_back(std::move(part));
-    m_release.Cancel();
-    const Time ready = m_held->front().ready;
-    if (ready < Time::Max())
+    m_gap->parts.push_back(std::move(part));
+    m_gap->release.Cancel();
+    PlanRelease();
+}
+
+void
+FlowChannel::PlanRelease()
+{
+    if (m_gap && !m_gap->parts.empty() && m_gap->parts.front().ready < NEVER)
     {
-        m_release = Simulator::Schedule(std::max(ready - Simulator::Now(), Time()),
-                                        &FlowChannel::Release,
-                                        this);
+        const Steps delay =
+            std::max<Steps>(m_gap->parts.front().ready - DirectSimulator::GetSteps(), 0);
+        m_gap->release.Set(TimeStep(delay), [this] { Release(); });
     }
 }
 
@@ -811,10 +806,11 @@ void
 FlowChannel::Release()
 {
     Ptr<FlowChannel> alive(this);
-    while (m_held && !m_held->empty() && m_held->front().ready <= Simulator::Now())
+    while (m_gap && !m_gap->parts.empty() &&
+           m_gap->parts.front().ready <= DirectSimulator::GetSteps())
     {
-        const Held part = m_held->front();
-        m_held->pop_front();
+        const Held part = m_gap->parts.front();
+        m_gap->parts.pop_front();
         if (part.isEnd)
         {
             HandleEnd();
@@ -824,22 +820,18 @@ FlowChannel::Release()
             Receive(part.messages);
         }
     }
-    if (m_held && !m_held->empty() && m_held->front().ready < Time::Max())
-    {
-        m_release = Simulator::Schedule(m_held->front().ready - Simulator::Now(),
-                                        &FlowChannel::Release,
-                                        this);
-    }
+    PlanRelease();
 }
 
 void
 FlowChannel::Receive(const Messages& messages)
 {
+    Prefetch(this);
     Ptr<FlowChannel> alive(this); // a callback may let go of the last reference
-    m_lastReceived = Simulator::Now();
+    m_lastReceived = DirectSimulator::GetSteps();
     if (m_waitingBytes > 0 && m_state == State::CONNECTED)
     {
-        PlanPush(Time()); // acknowledgements came with them
+        PlanPush(0); // acknowledgements came with them
     }
     for (auto message = messages.begin(); message != messages.end() && m_state != State::ENDED;
          ++message)
@@ -868,7 +860,7 @@ FlowChannel::ReadOn(bool evenIfPaused)
     {
         m_unread = nullptr;
     }
-    if (m_other && m_other->m_waitingBytes > 0 && !m_other->m_push)
+    if (m_other && m_other->m_waitingBytes > 0 && !m_other->m_push.IsSet())
     {
         m_other->PlanPush(m_latency / 2); // it hears of the room
     }
@@ -903,10 +895,10 @@ FlowChannel::HandleEnd()
     if (other && m_state != State::ENDED)
     {
         auto& network = *m_settings->network;
-        network.Count(m_node, m_peerNode, 2 * HEADERS); // its own end, and the acknowledgement
-        network.Count(m_peerNode, m_node, HEADERS);
-        Simulator::Schedule(network.GetLatency(m_node, m_peerNode, HEADERS),
-                            [other] { other->End(CloseReason::CLOSED); });
+        network.Count(m_route.from, m_route.to, 2 * HEADERS); // its end and an acknowledgement
+        network.Count(m_route.to, m_route.from, HEADERS);
+        const Steps way = network.GetLatency(m_route.from, m_route.to, HEADERS).GetTimeStep();
+        PlanEnd(other, DirectSimulator::GetSteps() + way, CloseReason::CLOSED);
     }
     End(CloseReason::CLOSED);
 }
@@ -915,11 +907,10 @@ void
 FlowChannel::Leave()
 {
     m_state = State::ENDED;
-    CancelPush();
-    m_release.Cancel();
+    m_push.Cancel();
     m_waiting = {};
     m_waitingBytes = 0;
-    m_held = nullptr;
+    m_gap = nullptr;
     m_unread = nullptr;
     m_flights = {};
     m_flyingSegments = 0;

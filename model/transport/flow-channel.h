@@ -7,8 +7,7 @@
 #ifndef FLOW_CHANNEL_H
 #define FLOW_CHANNEL_H
 
-#include "ns3/event-id.h"
-#include "ns3/event-impl.h"
+#include "ns3/alarm.h"
 #include "ns3/flow-network.h"
 #include "ns3/linux-cubic.h"
 #include "ns3/message-assembler.h"
@@ -86,7 +85,7 @@ class FlowChannel : public MessageChannel
     friend class FlowBorder;
     friend class FlowTransport;
 
-    enum class State
+    enum class State : uint8_t
     {
         CONNECTING,
         CONNECTED,
@@ -96,32 +95,46 @@ class FlowChannel : public MessageChannel
 
     using Messages = std::vector<SharedBytes>;
 
-    class Arrival;
+    /// A time in steps of Time. Each copy of a Time would ask ns-3 whether it is to be listed.
+    using Steps = int64_t;
+    static constexpr Steps NEVER = INT64_MAX;
 
     /// Segments that are not acknowledged yet.
     struct Flight
     {
-        Time sent;
-        Time first; //!< when the first of them arrives
-        Time last;  //!< and the last
-        Time left;  //!< when the last has left this node
-        Time acked; //!< when the first acknowledgement comes back
+        Steps sent;
+        Steps first; //!< when the first of them arrives
+        Steps last;  //!< and the last
+        Steps left;  //!< when the last has left this node
+        Steps acked; //!< when the first acknowledgement comes back
         uint32_t segments;
         uint32_t bytes;
         uint32_t answers; //!< segments that only acknowledge them
         bool isOdd;       //!< the last of them waits for the next one to be acknowledged
+
+        bool operator<(const Flight& other) const
+        {
+            return acked < other.acked;
+        }
     };
 
     /// A part of the stream that waits for what was lost before it, or was lost itself.
     struct Held
     {
         Messages messages; //!< none: a part of one that has not ended yet
-        Time sent;
-        Time ready;
+        Steps sent;
+        Steps ready;
         uint32_t segments;
         bool isLost;
         bool isEnd;        //!< the peer has closed
         uint32_t later{0}; //!< segments that have arrived after it, if it is lost
+    };
+
+    /// What waits behind a loss.
+    struct Gap
+    {
+        std::deque<Held> parts;
+        Alarm release;
     };
 
     /// What is in the receive buffer, as the owner has paused reading.
@@ -136,7 +149,7 @@ class FlowChannel : public MessageChannel
               std::shared_ptr<const MessageFraming> framing,
               uint32_t node,
               uint32_t peerNode,
-              const Address& peer);
+              uint16_t peerPort);
     void Join(FlowChannel& peer); //!< makes two ends one connection
     void HandleConnected();       //!< opens the channel after the handshake
 
@@ -146,23 +159,22 @@ class FlowChannel : public MessageChannel
 
     /// Sends what waits if the links are up again; else waits longer, or gives up.
     /// @param attempt from 0 @param wait until the next attempt
-    void Retransmit(uint32_t attempt, Time wait);
+    void Retransmit(uint32_t attempt, Steps wait);
 
-    void PlanPush(Time delay);      //!< instead of the one that is planned
-    void CancelPush();              //!< the one that is planned, if any
+    void PlanPush(Steps delay);     //!< instead of the one that is planned
     void Push();                    //!< sends what the window has room for
     uint64_t GetRoom();             //!< @return [B] that the window has room for now
     uint64_t GetSendBuffer() const; //!< @return [B] that TCP takes from the program
 
     /// Lets the window grow because @p flight is acknowledged, unless it waits for the own link.
-    void GrowFor(const Flight& flight, Time now);
+    void GrowFor(const Flight& flight, Steps now);
 
     /// Lets the window grow by segments acknowledged at @p at. @param used how much of it was under
     /// way @param waiting segments that follow as soon as they may
-    void Grow(uint32_t acked, Time at, uint32_t used, uint64_t waiting);
-    void TakeAcknowledged(Time now); //!< forgets flights, and lets the window grow
+    void Grow(uint32_t acked, Steps at, uint32_t used, uint64_t waiting);
+    void TakeAcknowledged(Steps now); //!< forgets flights, and lets the window grow
     void ShrinkWindow();             //!< shrinks the window after a loss
-    void RestartWindow(Time now);    //!< shrinks a window that was not used for long
+    void RestartWindow(Steps now);   //!< shrinks a window that was not used for long
 
     /// Sends the next bytes of the stream. @param messages those that they complete
     /// @param sentOfFirst [B] of the first of them that were sent before
@@ -182,17 +194,20 @@ class FlowChannel : public MessageChannel
 
     /// Counts all that has reached the peer as acknowledged by a segment that the peer sends.
     /// @param sent when it does @param arrival when that segment is here
-    void TakeAnswer(Time sent, Time arrival);
+    void TakeAnswer(Steps sent, Steps arrival);
 
-    /// @return when what @p flight has lost arrives after all; Time::Max(): never
-    Time GetRepaired(const FlowNetwork::Passage& passage, const Flight& flight);
+    /// @return when what @p flight has lost arrives after all; NEVER: never
+    Steps GetRepaired(const FlowNetwork::Passage& passage, const Flight& flight);
 
     /// @return how long a gap may still be reordering (LinuxTcpSocket::GetReorderingWait)
     /// @param later segments that have arrived after it, of which the last was sent @p after it
-    Time GetReorderingWait(uint32_t later, Time after) const;
-    Time GetTimeout() const; //!< @return until a segment is sent again that nobody asks for
+    Steps GetReorderingWait(uint32_t later, Steps after) const;
+    Steps GetTimeout() const; //!< @return until a segment is sent again that nobody asks for
 
+    void PlanArrival(Steps at, Messages&& messages); //!< at the peer
+    static void PlanEnd(Ptr<FlowChannel> end, Steps at, CloseReason reason);
     void Hold(Held part);
+    void PlanRelease();
     void Release();
     virtual void Receive(const Messages& messages);
     void ReadOn(bool evenIfPaused);        //!< hands over what is unread
@@ -206,13 +221,14 @@ class FlowChannel : public MessageChannel
     std::shared_ptr<const MessageFraming> m_framing;
     std::unique_ptr<MessageAssembler> m_assembler; //!< null until a message comes in parts
     FlowChannel* m_other{nullptr};                 //!< the other end, while it is there
-    uint32_t m_node{0};
-    uint32_t m_peerNode{0};
+    FlowNetwork::Route m_route{};                  //!< from this node to the peer
+    uint16_t m_peerPort{0};
     State m_state{State::CONNECTING};
     bool m_closing{false};       //!< Close was called
     bool m_hasBacklog{false};    //!< the drained callback is due when the backlog is empty
     bool m_isStalled{false};     //!< a link was down, and no retransmission has got through yet
     bool m_isForgotten{false};   //!< the peer has ended, and its reset was lost
+    bool m_hasOvertaking{false}; //!< a flight may be acknowledged before an earlier one
     bool m_noDelay{true};        //!< TCP_NODELAY
     uint32_t m_sendBuffer{0};    //!< [B] 0: it grows with the window
     uint32_t m_receiveBuffer{0}; //!< [B]
@@ -222,24 +238,22 @@ class FlowChannel : public MessageChannel
     uint64_t m_waitingBytes{0};
     std::vector<Flight> m_flights;
     uint64_t m_flyingBytes{0};            //!< [B] of all flights
-    uint64_t m_flyingSegments{0};         //!< of all flights
+    uint32_t m_flyingSegments{0};         //!< of all flights
     uint32_t m_window{0};                 //!< congestion window [segments]
     uint32_t m_threshold{UINT32_MAX};     //!< of slow start [segments]
     std::unique_ptr<CubicWindow> m_cubic; //!< null: slow start has not ended yet
-    Time m_latency;                       //!< of a small packet to the peer and back
-    Time m_lead;                          //!< by which a peer in another partition gets all early
-    Time m_roundTrip;                     //!< until a segment is acknowledged, smoothed
-    Time m_lastSent;
-    Time m_lastArrival;    //!< of what has been sent, at the peer
-    Ptr<EventImpl> m_push; //!< null: none is planned
+    Steps m_latency{0};                   //!< of a small packet to the peer and back
+    Steps m_lead{0};                      //!< by which a peer in another partition gets all early
+    Steps m_roundTrip{0};                 //!< until a segment is acknowledged, smoothed
+    Steps m_lastSent{0};
+    Steps m_lastArrival{0}; //!< of what has been sent, at the peer
+    Alarm m_push;
 
-    std::unique_ptr<std::deque<Held>> m_held;
+    std::unique_ptr<Gap> m_gap;       //!< null: nothing has been lost
     std::unique_ptr<Unread> m_unread; //!< null: messages are handed over as they come
-    Time m_lastReceived;
-    Time m_receivingSince; //!< a part of a message that is on its way
-    Time m_receivingUntil;
-    EventId m_release;
-    Address m_peer;
+    Steps m_lastReceived{0};
+    Steps m_receivingSince{0}; //!< a part of a message that is on its way
+    Steps m_receivingUntil{0};
 };
 
 } // namespace iotledger

@@ -6,7 +6,8 @@
 
 #include "flow-network.h"
 
-#include "ns3/simulator.h"
+#include "ns3/direct-simulator.h"
+#include "ns3/prefetch.h"
 
 #include <algorithm>
 
@@ -109,8 +110,8 @@ FlowNetwork::SetElsewhere(uint32_t node, Time lead)
 {
     m_lead = lead;
     m_nodes.at(node).isElsewhere = true;
-    m_links[m_nodes[node].down].delay -= lead.GetNanoSeconds();
-    m_links[m_nodes[node].up].delay += lead.GetNanoSeconds();
+    m_links[m_nodes[node].down].delay -= lead.GetTimeStep();
+    m_links[m_nodes[node].up].delay += lead.GetTimeStep();
 }
 
 Time
@@ -123,77 +124,101 @@ Time
 FlowNetwork::Occupy(uint32_t node, uint64_t bytes, Time& alone)
 {
     Link& link = m_links[m_nodes[node].down];
-    const int64_t now = Simulator::Now().GetNanoSeconds();
+    const int64_t now = DirectSimulator::GetSteps();
     const int64_t duration = link.GetTime(bytes);
-    const int64_t start = link.FindStart(now, duration, now);
-    link.Reserve(start, start + duration);
-    alone = std::max(alone, NanoSeconds(now)) + NanoSeconds(duration);
-    return std::max(NanoSeconds(start + duration) - alone, Time());
+    const int64_t start = link.FindStart(now, duration);
+    link.Reserve({start, start + duration}, now);
+    alone = std::max(alone, TimeStep(now)) + TimeStep(duration);
+    return std::max(TimeStep(start + duration) - alone, Time());
+}
+
+void
+FlowNetwork::PrefetchLinks(const Route& route) const
+{
+    if (route.links[0] == 0)
+    {
+        return;
+    }
+    Prefetch(&m_nodes[route.from]);
+    Prefetch(&m_nodes[route.to]);
+    for (const uint32_t link : route.links)
+    {
+        Prefetch(&m_links[link]);
+    }
 }
 
 FlowNetwork::Passage
 FlowNetwork::Send(uint32_t from, uint32_t to, const Train& train)
 {
+    return Send(FindRoute(from, to), train);
+}
+
+FlowNetwork::Passage
+FlowNetwork::Send(const Route& route, const Train& train)
+{
+    const uint32_t from = route.from;
+    const uint32_t to = route.to;
     if (!Carries(from, to))
     {
         m_nodes[from].traffic.sent += static_cast<int64_t>(train.total);
         if (auto* radio = FindRadio(from)) // it tries all the same
         {
-            const Time duration = NanoSeconds(m_links[m_nodes[from].up].GetTime(train.total));
-            radio->Carry(Radio::UP, radio->Wake(Radio::UP, Simulator::Now()), duration, Time());
+            const Time duration = TimeStep(m_links[m_nodes[from].up].GetTime(train.total));
+            radio->Carry(Radio::UP, radio->Wake(Radio::UP, GetNow()), duration, Time());
         }
-        const Time arrival = Simulator::Now() + GetLatency(from, to, train.largest);
-        return {arrival, arrival, Simulator::Now(), train.packets, train.packets};
+        const Time arrival = GetNow() + GetLatency(from, to, train.largest);
+        return {arrival, arrival, GetNow(), train.packets, train.packets};
     }
-    const int64_t now = Simulator::Now().GetNanoSeconds();
+    const int64_t now = DirectSimulator::GetSteps();
     int64_t first = now;
     int64_t last = now;
     int64_t left = now;
     uint32_t dropped = 0;
     double survival = 1;
-    const Route route = FindRoute(from, to);
-    for (uint32_t i = 0; i < route.size; ++i)
+    for (uint32_t i = 0; i < route.links.size() && route.links[i] != 0; ++i)
     {
         Link& link = m_links[route.links[i]];
         const int64_t duration = link.GetTime(train.total);
         // The last packet leaves when all before it have, or when it has come itself.
-        const int64_t end = std::max(first + duration, last + link.GetTime(train.last));
+        const bool isOne = train.last == train.total;
+        const int64_t end =
+            std::max(first + duration, last + (isOne ? duration : link.GetTime(train.last)));
         const auto direction = i == 0 ? Radio::UP : Radio::DOWN;
         int64_t ready = end - duration;
         if (link.radio != 0)
         {
-            ready = m_radios[link.radio]->Wake(direction, NanoSeconds(ready)).GetNanoSeconds();
+            ready = m_radios[link.radio]->Wake(direction, TimeStep(ready)).GetTimeStep();
         }
-        const int64_t start = link.FindStart(ready, duration, now);
+        const int64_t start = link.FindStart(ready, duration);
         const int64_t wait = start - (end - duration);
         if (link.queue != UNLIMITED && wait > 0)
         {
-            const double waiting = (start - ready) / (link.nanosecondsPerByte * train.largest);
+            const double waiting = (start - ready) / (link.stepsPerByte * train.largest);
             if (waiting > link.queue)
             {
                 dropped = train.packets; // a train that finds a full queue is lost as a whole
                 break;
             }
         }
-        link.Reserve(start, start + duration);
+        link.Reserve({start, start + duration}, now);
         int64_t delay = link.delay;
         int64_t pauses = 0; // between the packets
         if (link.radio != 0)
         {
             Radio& radio = *m_radios[link.radio];
-            const Time begin = NanoSeconds(start);
-            const Time mean = NanoSeconds(delay);
-            delay = radio.Carry(direction, begin, NanoSeconds(duration), mean, train.packets)
-                        .GetNanoSeconds();
-            const Time before = NanoSeconds(duration - link.GetTime(train.last));
-            pauses = i == 0 ? radio.GetPause(before).GetNanoSeconds() : 0;
+            const Time begin = TimeStep(start);
+            const Time mean = TimeStep(delay);
+            delay = radio.Carry(direction, begin, TimeStep(duration), mean, train.packets)
+                        .GetTimeStep();
+            const Time before = TimeStep(duration - link.GetTime(train.last));
+            pauses = i == 0 ? radio.GetPause(before).GetTimeStep() : 0;
         }
         left = i == 0 ? start + duration + pauses : left;
-        first += wait + link.GetTime(train.largest) + delay;
+        first += wait + (isOne ? duration : link.GetTime(train.largest)) + delay;
         last = start + duration + pauses + delay;
         survival *= 1 - link.loss;
     }
-    Passage passage{NanoSeconds(first), NanoSeconds(last), NanoSeconds(left), dropped, dropped};
+    Passage passage{TimeStep(first), TimeStep(last), TimeStep(left), dropped, dropped};
     if (survival < 1 && dropped == 0)
     {
         for (uint32_t packet = 0; packet < train.packets; ++packet)
@@ -206,8 +231,8 @@ FlowNetwork::Send(uint32_t from, uint32_t to, const Train& train)
     if (from != to)
     {
         m_nodes[from].traffic.sent += static_cast<int64_t>(train.total);
-        m_nodes[to].traffic.received +=
-            static_cast<int64_t>(train.total / train.packets * (train.packets - passage.lost));
+        const uint64_t each = train.packets == 1 ? train.total : train.total / train.packets;
+        m_nodes[to].traffic.received += static_cast<int64_t>(each * (train.packets - passage.lost));
     }
     return passage;
 }
@@ -215,24 +240,21 @@ FlowNetwork::Send(uint32_t from, uint32_t to, const Train& train)
 Time
 FlowNetwork::GetLatency(uint32_t from, uint32_t to, uint32_t size)
 {
-    const Route route = FindRoute(from, to);
     int64_t latency = 0;
-    for (uint32_t i = 0; i < route.size; ++i)
+    for (const uint32_t link : FindRoute(from, to).links) // link 0 takes no time
     {
-        const Link& link = m_links[route.links[i]];
-        latency += link.GetTime(size) + link.delay;
+        latency += m_links[link].GetTime(size) + m_links[link].delay;
     }
-    return NanoSeconds(latency);
+    return TimeStep(latency);
 }
 
 double
 FlowNetwork::GetLoss(uint32_t from, uint32_t to)
 {
-    const Route route = FindRoute(from, to);
     double survival = 1;
-    for (uint32_t i = 0; i < route.size; ++i)
+    for (const uint32_t link : FindRoute(from, to).links)
     {
-        survival *= 1 - m_links[route.links[i]].loss;
+        survival *= 1 - m_links[link].loss;
     }
     return 1 - survival;
 }
@@ -275,13 +297,16 @@ ResourceLoad
 FlowNetwork::GetLoad(std::size_t direction) const
 {
     const Link& link = m_links.at(direction + 1);
-    const int64_t now = Simulator::Now().GetNanoSeconds();
-    int64_t ahead = 0;
-    for (const auto& time : link.busy)
+    const int64_t now = DirectSimulator::GetSteps();
+    const auto getAhead = [now](const Busy& time) {
+        return std::max<int64_t>(time.end - std::max(time.begin, now), 0);
+    };
+    int64_t ahead = getAhead(link.last);
+    for (const auto& time : *link.before)
     {
-        ahead += std::max<int64_t>(time.end - std::max(time.begin, now), 0);
+        ahead += getAhead(time);
     }
-    return {NanoSeconds(link.reserved - ahead), NanoSeconds(ahead)};
+    return {TimeStep(link.reserved - ahead), TimeStep(ahead)};
 }
 
 bool
@@ -297,74 +322,95 @@ FlowNetwork::AssignStreams(int64_t stream)
     return 1;
 }
 
-int64_t
+inline int64_t
 FlowNetwork::Link::GetTime(uint64_t bytes) const
 {
-    const double time = static_cast<double>(bytes) * nanosecondsPerByte;
+    const double time = static_cast<double>(static_cast<int64_t>(bytes)) * stepsPerByte;
     const auto whole = static_cast<int64_t>(time);
     return whole + (time - static_cast<double>(whole) >= 0.5 ? 1 : 0); // std::llround is a call
 }
 
-int64_t
-FlowNetwork::Link::FindStart(int64_t earliest, int64_t duration, int64_t now)
+inline int64_t
+FlowNetwork::Link::FindStart(int64_t earliest, int64_t duration) const
 {
-    const auto isOver = [now](const Busy& time) { return time.end <= now; };
-    busy.erase(busy.begin(), std::find_if_not(busy.begin(), busy.end(), isOver));
-    if (busy.empty() || busy.back().end <= earliest)
+    if (last.begin < earliest)
     {
-        return earliest;
+        return std::max(earliest, last.end);
     }
     int64_t start = earliest;
     const auto endsBefore = [](const Busy& time, int64_t at) { return time.end <= at; };
-    for (auto next = std::lower_bound(busy.begin(), busy.end(), earliest, endsBefore);
-         next != busy.end() && next->begin < start + duration;
+    for (auto next = std::lower_bound(before->begin(), before->end(), earliest, endsBefore);
+         next != before->end() && next->begin < start + duration;
          ++next)
     {
         start = next->end;
     }
-    return start;
+    return last.begin < start + duration ? last.end : start;
+}
+
+inline void
+FlowNetwork::Link::Reserve(const Busy& time, int64_t now)
+{
+    reserved += time.end - time.begin;
+    if (last.end == time.begin)
+    {
+        last.end = time.end;
+    }
+    else if (last.end <= now)
+    {
+        last = time;
+    }
+    else
+    {
+        ReserveBeside(time, now);
+    }
 }
 
 void
-FlowNetwork::Link::Reserve(int64_t begin, int64_t end)
+FlowNetwork::Link::ReserveBeside(const Busy& time, int64_t now)
 {
-    reserved += end - begin;
-    if (busy.empty() || busy.back().end < begin)
+    auto& busy = before.Edit();
+    if (const auto middle = busy.begin() + busy.size() / 2; !busy.empty() && middle->end <= now)
     {
-        busy.push_back({begin, end});
+        busy.erase(busy.begin(), middle + 1);
+    }
+    busy.push_back(last);
+    if (last.end < time.begin)
+    {
+        last = time;
         return;
     }
-    const auto endsBefore = [](const Busy& time, int64_t at) { return time.end < at; };
-    const auto next = std::lower_bound(busy.begin(), busy.end(), begin, endsBefore);
-    if (next != busy.end() && next->end == begin)
+    const auto endsBefore = [](const Busy& other, int64_t at) { return other.end < at; };
+    const auto next = std::lower_bound(busy.begin(), busy.end(), time.begin, endsBefore);
+    if (next->end == time.begin)
     {
-        next->end = end;
-        const auto after = next + 1;
-        if (after != busy.end() && after->begin == end)
+        next->end = time.end;
+        if (const auto after = next + 1; after->begin == time.end)
         {
             next->end = after->end;
             busy.erase(after);
         }
     }
-    else if (next != busy.end() && next->begin == end)
+    else if (next->begin == time.end)
     {
-        next->begin = begin;
+        next->begin = time.begin;
     }
     else
     {
-        busy.insert(next, {begin, end});
+        busy.insert(next, time);
     }
+    last = busy.back();
+    busy.pop_back();
 }
 
 uint32_t
 FlowNetwork::AddLink(const LinkSpec& link, uint32_t queue)
 {
-    m_links.push_back({8e9 / static_cast<double>(link.rate.GetBitRate()),
-                       link.delay.GetNanoSeconds(),
+    const double steps = 8 * Seconds(1).GetDouble(); // of a byte at 1 bit/s
+    m_links.push_back({steps / static_cast<double>(link.rate.GetBitRate()),
+                       link.delay.GetTimeStep(),
                        link.loss,
-                       queue,
-                       0,
-                       {}});
+                       queue});
     return static_cast<uint32_t>(m_links.size() - 1);
 }
 
@@ -384,12 +430,15 @@ FlowNetwork::FindTrunk(uint32_t from, uint32_t to) const
 FlowNetwork::Route
 FlowNetwork::FindRoute(uint32_t from, uint32_t to) const
 {
-    Route route{};
-    if (from == to)
+    Route route{from, to, {}};
+    if (from == to || !HasNode(from) || !HasNode(to))
     {
         return route;
     }
-    const auto add = [&route](uint32_t link) { route.links[route.size++] = link; };
+    auto add = [next = route.links.begin()](uint32_t link) mutable {
+        *next = link;
+        next += link != 0 ? 1 : 0;
+    };
     uint32_t at = m_nodes[from].home;
     const uint32_t home = m_nodes[to].home;
     add(m_nodes[from].up);

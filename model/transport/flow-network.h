@@ -15,10 +15,10 @@
 #include "ns3/radio.h"
 #include "ns3/random-variable-stream.h"
 #include "ns3/resource-load.h"
+#include "ns3/seldom.h"
 
 #include <array>
 #include <cstdint>
-#include <deque>
 #include <optional>
 #include <unordered_map>
 #include <vector>
@@ -64,6 +64,14 @@ class FlowNetwork : public Object
         uint32_t largest; //!< of the first packet
         uint32_t last;    //!< of the last packet
         uint64_t total;
+    };
+
+    /// The links from one node to another, at most: up, two between switches, down.
+    struct Route
+    {
+        uint32_t from;
+        uint32_t to;
+        std::array<uint32_t, 4> links; //!< 0: no more
     };
 
     /// What becomes of a train.
@@ -114,9 +122,8 @@ class FlowNetwork : public Object
         return from == to || (m_nodes[from].isUp && m_nodes[to].isUp);
     }
 
-    /// Marks a node that another partition simulates. What is sent to it arrives earlier by @p
-    /// lead,
-    /// what it sends arrives later by as much, and so a round trip stays what it was.
+    /// Marks a node that another partition simulates. What is sent to it arrives earlier by
+    /// @p lead, what it sends arrives later by as much, and so a round trip stays what it was.
     /// @param lead the same for all nodes; at most the delay of the ways that are used
     void SetElsewhere(uint32_t node, Time lead);
 
@@ -130,6 +137,10 @@ class FlowNetwork : public Object
 
     /// Sends a train now. The nodes' traffic counts it.
     Passage Send(uint32_t from, uint32_t to, const Train& train);
+    Passage Send(const Route& route, const Train& train);
+
+    Route FindRoute(uint32_t from, uint32_t to) const; //!< for who sends many trains
+    void PrefetchLinks(const Route& route) const;      //!< into the processor's cache
 
     /// @return the time that a single packet takes through the idle network. @param size [B]
     Time GetLatency(uint32_t from, uint32_t to, uint32_t size);
@@ -154,7 +165,7 @@ class FlowNetwork : public Object
     int64_t AssignStreams(int64_t stream); //!< @return how many were taken
 
   private:
-    /// When a direction of a link is busy, from now on [ns].
+    /// When a direction of a link is busy. Times are in steps of Time here, and in Link.
     struct Busy
     {
         int64_t begin;
@@ -162,21 +173,23 @@ class FlowNetwork : public Object
     };
 
     /// One direction of a link.
-    struct Link
+    struct alignas(64) Link
     {
-        double nanosecondsPerByte;
-        int64_t delay; //!< [ns]
+        double stepsPerByte;
+        int64_t delay;
         double loss;
-        uint32_t queue; //!< [packets]
-        uint32_t radio; //!< its place in m_radios; 0: it is a wire
-        std::vector<Busy> busy;
-        int64_t reserved{0}; //!< [ns] for all trains so far
+        uint32_t queue;      //!< [packets]
+        uint32_t radio{0};   //!< its place in m_radios; 0: it is a wire
+        int64_t reserved{0}; //!< for all trains so far
+        Busy last{0, 0};
+        Seldom<std::vector<Busy>> before{}; //!< in order; the first ones may be over
 
-        int64_t GetTime(uint64_t bytes) const; //!< @return [ns]
+        int64_t GetTime(uint64_t bytes) const;
 
-        /// @return when a train that arrives at @p earliest is served; all [ns]
-        int64_t FindStart(int64_t earliest, int64_t duration, int64_t now);
-        void Reserve(int64_t begin, int64_t end);
+        /// @return when a train that arrives at @p earliest is served
+        int64_t FindStart(int64_t earliest, int64_t duration) const;
+        void Reserve(const Busy& time, int64_t now);
+        void ReserveBeside(const Busy& time, int64_t now); //!< the last one, which is not over
     };
 
     struct Node
@@ -189,21 +202,13 @@ class FlowNetwork : public Object
         Traffic traffic;
     };
 
-    /// The links between two nodes, at most: up, two between switches, down.
-    struct Route
-    {
-        std::array<uint32_t, 4> links;
-        uint32_t size{0};
-    };
-
     static constexpr uint32_t UNLIMITED = UINT32_MAX;
 
     uint32_t AddLink(const LinkSpec& link, uint32_t queue);
     Radio* FindRadio(uint32_t node) const;                //!< @return null: its link is a wire
     uint32_t FindTrunk(uint32_t from, uint32_t to) const; //!< @return 0: there is none
-    Route FindRoute(uint32_t from, uint32_t to) const;
 
-    std::deque<Link> m_links;
+    std::vector<Link> m_links;
     std::vector<Node> m_nodes;       //!< by the number of the ns-3 node
     std::vector<uint32_t> m_uplinks; //!< switch to which a switch sends the rest; itself: none
     std::unordered_map<uint64_t, uint32_t> m_trunks; //!< links by the switches that they join

@@ -80,7 +80,7 @@ FlowTransport::Connect(Ptr<Node> node,
     const auto address = InetSocketAddress::ConvertFrom(remote);
     const uint32_t peer = FlowNetwork::FindNode(address.GetIpv4());
     auto client = CreateObject<FlowChannel>();
-    client->Open(m_settings, std::move(framing), node->GetId(), peer, remote);
+    client->Open(m_settings, std::move(framing), node->GetId(), peer, address.GetPort());
     Ask(client, address.GetPort(), 0);
     return client;
 }
@@ -130,8 +130,8 @@ FlowTransport::Ask(Ptr<FlowChannel> client, uint16_t port, uint32_t attempt)
         return;
     }
     auto& network = *m_settings->network;
-    const uint32_t from = client->m_node;
-    const uint32_t to = client->m_peerNode;
+    const uint32_t from = client->m_route.from;
+    const uint32_t to = client->m_route.to;
     bool isLost = !network.HasNode(to);
     if (!isLost)
     {
@@ -161,8 +161,8 @@ void
 FlowTransport::Answer(Ptr<FlowChannel> client, uint16_t port, uint32_t attempt, Time asked)
 {
     auto& network = *m_settings->network;
-    const uint32_t from = client->m_node;
-    const uint32_t to = client->m_peerNode;
+    const uint32_t from = client->m_route.from;
+    const uint32_t to = client->m_route.to;
     if (!network.GetLead(to).IsZero())
     {
         m_askElsewhere(client, port, attempt);
@@ -198,12 +198,11 @@ FlowTransport::Answer(Ptr<FlowChannel> client, uint16_t port, uint32_t attempt, 
         return;
     }
     auto server = CreateObject<FlowChannel>();
-    const Address peer = InetSocketAddress(FlowNetwork::GetAddress(from), m_nextPort);
+    server->Open(m_settings, found->second->framing, to, from, m_nextPort);
     m_nextPort = m_nextPort == UINT16_MAX ? 49152 : m_nextPort + 1;
-    server->Open(m_settings, found->second->framing, to, from, peer);
     server->Join(*client);
     server->m_state = FlowChannel::State::CONNECTED;
-    client->m_lastArrival = Simulator::Now() + answered + there;
+    client->m_lastArrival = (Simulator::Now() + answered + there).GetTimeStep();
     // The server's program hears of the connection with the third segment of the handshake.
     Simulator::Schedule(answered + there, [server, own] {
         const auto alive = own.lock();

@@ -9,6 +9,7 @@
 
 #include "http2-session.h"
 
+#include "ns3/alarm.h"
 #include "ns3/event-id.h"
 #include "ns3/grpc-flow-control.h"
 #include "ns3/grpc-stream.h"
@@ -135,7 +136,7 @@ class GrpcConnection : public SimpleRefCount<GrpcConnection>, private Http2Obser
     bool m_isWithinData{false}; //!< a part of a DATA frame has come
     bool m_isFlushing{false};
     bool m_isStalled{false}; //!< more is sent when the channel has drained
-    EventId m_flush;
+    Alarm m_flush;
     EventId m_connectDeadline;
     EventId m_keepalive;
     Time m_lastReceived;

@@ -11,7 +11,7 @@
 
 #include <array>
 #include <cstdint>
-#include <deque>
+#include <list>
 #include <optional>
 #include <vector>
 
@@ -76,7 +76,7 @@ class GrpcMessageReader
     uint32_t m_prefixSize{0}; //!< [B] of m_prefix that have come
     uint32_t m_size{0};       //!< [B] of the current message
     std::vector<uint8_t> m_message;
-    std::deque<SharedBytes> m_messages; //!< whole, not taken yet
+    std::list<SharedBytes> m_messages; //!< whole, not taken yet
     uint64_t m_wholeBytes{0};           //!< [B] of m_messages, with their prefixes
     std::vector<Begun> m_begun;
     uint64_t m_added{0}; //!< [B] since TakeBegun

@@ -14,8 +14,8 @@
 #include "ns3/shared-bytes.h"
 #include "ns3/simple-ref-count.h"
 
-#include <deque>
 #include <functional>
+#include <list>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -151,7 +151,7 @@ class GrpcStream : public SimpleRefCount<GrpcStream>
     int32_t m_id{0};                       //!< of the HTTP/2 stream; 0: none yet
     bool m_hasEnded{false};
 
-    std::deque<SharedBytes> m_outgoing;      //!< messages; the first perhaps in part
+    std::list<SharedBytes> m_outgoing;      //!< messages; the first perhaps in part
     uint64_t m_takenOfFirst{0};              //!< [B] of the first one's prefix and bytes
     uint64_t m_backlog{0};                   //!< [B]
     bool m_closesSend{false};                //!< nothing follows what is queued

@@ -11,7 +11,7 @@
 #include "ns3/shared-bytes.h"
 
 #include <cstdint>
-#include <deque>
+#include <list>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -58,7 +58,7 @@ class MessageAssembler
     uint64_t m_zeros{0};         //!< [B] zeros that follow m_head
     uint64_t m_size{0};          //!< [B] of the current message; 0: not known yet
     bool m_malformed{false};
-    std::deque<SharedBytes> m_messages; //!< whole, not taken yet
+    std::list<SharedBytes> m_messages; //!< whole, not taken yet
 };
 
 } // namespace iotledger

@@ -38,6 +38,26 @@ TlsMessageChannel::~TlsMessageChannel()
     DropBelow();
 }
 
+template <typename Done>
+void
+TlsMessageChannel::Pay(Time cost, Done done)
+{
+    auto unlessEnded = [self = Ptr<TlsMessageChannel>(this), done = std::move(done)] {
+        if (!self->m_hasEnded)
+        {
+            done();
+        }
+    };
+    if (m_strand)
+    {
+        m_strand->Submit(cost, std::move(unlessEnded));
+    }
+    else
+    {
+        unlessEnded();
+    }
+}
+
 void
 TlsMessageChannel::Open(Ptr<MessageChannel> below,
                         std::shared_ptr<TlsEndpoint> endpoint,
@@ -250,25 +270,6 @@ TlsMessageChannel::Run(uint64_t paidBytes)
             HandleDrained(); // the transport took all at once, and so reports nothing itself
         }
     });
-}
-
-void
-TlsMessageChannel::Pay(Time cost, std::function<void()> done)
-{
-    auto unlessEnded = [self = Ptr<TlsMessageChannel>(this), done = std::move(done)] {
-        if (!self->m_hasEnded)
-        {
-            done();
-        }
-    };
-    if (m_strand)
-    {
-        m_strand->Submit(cost, std::move(unlessEnded));
-    }
-    else
-    {
-        unlessEnded();
-    }
 }
 
 void

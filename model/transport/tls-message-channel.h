@@ -12,7 +12,6 @@
 #include "ns3/strand.h"
 #include "ns3/tls-protocol.h"
 
-#include <deque>
 #include <functional>
 #include <memory>
 
@@ -93,7 +92,8 @@ class TlsMessageChannel : public MessageChannel
     /// Has the strand spend the CPU time of what the engine did, then applies the results.
     /// @param paidBytes [B] of m_backlog that this encrypts
     void Run(uint64_t paidBytes = 0);
-    void Pay(Time cost, std::function<void()> done); //!< has the strand spend @p cost
+    template <typename Done>
+    void Pay(Time cost, Done done); //!< has the strand spend @p cost
     void Apply(const TlsProgress& progress);
     void SendRecords(const std::vector<SharedBytes>& records);
     void Complete(bool isResumed);
@@ -113,7 +113,7 @@ class TlsMessageChannel : public MessageChannel
     Observer m_observer;
     TlsHandshakeSummary m_summary{};
     Time m_begun;
-    std::deque<SharedBytes> m_waiting; //!< messages that wait for the handshake
+    std::vector<SharedBytes> m_waiting; //!< messages that wait for the handshake
     uint64_t m_backlog{0};             //!< [B] waiting or being encrypted
     bool m_hasAllFlights{false};       //!< the handshake is completed once its work is paid
     bool m_isOpen{false};              //!< the handshake is completed
