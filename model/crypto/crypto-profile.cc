@@ -218,16 +218,18 @@ CryptoProfile::GetCost(CryptoOperation operation, uint64_t size, double quantile
 double
 CryptoProfile::GetFactor(const Row& row, double quantile) const
 {
-    const auto above = std::upper_bound(m_levels.begin(), m_levels.end(), quantile);
-    if (above == m_levels.begin())
+    // There are few, and the processor cannot foresee the branches of a search for a random number.
+    const auto isBelow = [quantile](double level) { return level <= quantile; };
+    const auto i =
+        static_cast<std::size_t>(std::count_if(m_levels.begin(), m_levels.end(), isBelow));
+    if (i == 0)
     {
         return row.factors.front();
     }
-    if (above == m_levels.end())
+    if (i == m_levels.size())
     {
         return row.factors.back();
     }
-    const auto i = static_cast<std::size_t>(above - m_levels.begin());
     const auto share = (quantile - m_levels[i - 1]) / (m_levels[i] - m_levels[i - 1]);
     return row.factors[i - 1] + share * (row.factors[i] - row.factors[i - 1]);
 }

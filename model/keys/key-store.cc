@@ -30,7 +30,7 @@ KeyPool::Intern(const SharedBytes& key)
         return found->second;
     }
     // A slice would keep the whole message alive that it came in.
-    const SharedBytes own(key.ToVector());
+    const SharedBytes own(key.ToString());
     const Id id = static_cast<Id>(m_keys.size());
     m_keys.push_back(own);
     m_ids.emplace(own, id);
@@ -147,9 +147,9 @@ KeyStore::Store(uint32_t owner, const SharedBytes& key)
     }
     const KeyPool::Id before = FindId(owner);
     const KeyPool::Id right = m_pool->Intern(m_kind, owner, key);
-    const auto replacement = m_replacements.find(owner);
+    const auto replacement = m_replacements->find(owner);
     const KeyPool::Id copy =
-        replacement == m_replacements.end() ? right : m_pool->Intern(replacement->second);
+        replacement == m_replacements->end() ? right : m_pool->Intern(replacement->second);
     if (copy != before)
     {
         Put(owner, copy);
@@ -160,17 +160,17 @@ KeyStore::Store(uint32_t owner, const SharedBytes& key)
 void
 KeyStore::StoreOwn(uint32_t owner, const SharedBytes& key)
 {
-    const auto replacement = m_replacements.find(owner);
-    m_others[owner] =
-        m_pool->Intern(replacement == m_replacements.end() ? key : replacement->second);
+    const auto replacement = m_replacements->find(owner);
+    m_others.Edit()[owner] =
+        m_pool->Intern(replacement == m_replacements->end() ? key : replacement->second);
 }
 
 void
 KeyStore::StoreAll(const KeyStore& other)
 {
     m_known = other.m_known;
-    m_others = other.m_others;
-    for (const auto& [owner, replacement] : m_replacements)
+    m_others = other.m_others->empty() ? decltype(m_others)() : other.m_others;
+    for (const auto& [owner, replacement] : *m_replacements)
     {
         if (FindId(owner) != KeyPool::NONE)
         {
@@ -183,19 +183,19 @@ bool
 KeyStore::StoreAll(const KeyPool::Batch& batch, uint32_t own)
 {
     const auto end = batch.first + static_cast<uint32_t>(batch.keys.size());
-    const bool lacksOwn = IsWithin(own, m_known, end) && m_others.count(own) == 0;
-    if (!batch.isOfDirectory || m_known < batch.first || !m_replacements.empty() || lacksOwn)
+    const bool lacksOwn = IsWithin(own, m_known, end) && m_others->count(own) == 0;
+    if (!batch.isOfDirectory || m_known < batch.first || !m_replacements->empty() || lacksOwn)
     {
         return false;
     }
     const auto& directory = m_pool->GetDirectory(m_kind);
-    for (auto other = m_others.begin(); other != m_others.end();)
+    for (auto other = m_others->begin(); other != m_others->end();)
     {
         const auto& [owner, key] = *other;
         const bool isReplaced =
             IsWithin(owner, batch.first, end) &&
             (owner != own || key == directory.keys[directory.positions.at(owner)]);
-        other = isReplaced ? m_others.erase(other) : std::next(other);
+        other = isReplaced ? m_others.Edit().erase(other) : std::next(other);
     }
     m_known = std::max(m_known, end);
     TakeNext();
@@ -213,10 +213,10 @@ KeyStore::IsWithin(uint32_t owner, uint32_t first, uint32_t end) const
 KeyPool::Id
 KeyStore::FindId(uint32_t owner) const
 {
-    if (!m_others.empty())
+    if (!m_others->empty())
     {
-        const auto other = m_others.find(owner);
-        if (other != m_others.end())
+        const auto other = m_others->find(owner);
+        if (other != m_others->end())
         {
             return other->second;
         }
@@ -235,10 +235,10 @@ KeyStore::Put(uint32_t owner, KeyPool::Id key)
     const uint32_t position = directory.positions.at(owner);
     if (position < m_known && directory.keys[position] == key)
     {
-        m_others.erase(owner);
+        m_others.Edit().erase(owner);
         return;
     }
-    m_others[owner] = key;
+    m_others.Edit()[owner] = key;
     TakeNext();
 }
 
@@ -248,14 +248,14 @@ KeyStore::TakeNext()
     const auto& directory = m_pool->GetDirectory(m_kind);
     while (m_known < directory.owners.size())
     {
-        const auto next = m_others.find(directory.owners[m_known]);
-        if (next == m_others.end())
+        const auto next = m_others->find(directory.owners[m_known]);
+        if (next == m_others->end())
         {
             return;
         }
         if (next->second == directory.keys[m_known])
         {
-            m_others.erase(next);
+            m_others.Edit().erase(next);
         }
         ++m_known;
     }
@@ -277,7 +277,7 @@ KeyStore::Matches(uint32_t owner, const SharedBytes& key) const
 void
 KeyStore::Tamper(uint32_t owner, const SharedBytes& replacement)
 {
-    m_replacements[owner] = replacement;
+    m_replacements.Edit()[owner] = replacement;
     if (!Get(owner).IsEmpty())
     {
         Store(owner, replacement);
@@ -287,10 +287,11 @@ KeyStore::Tamper(uint32_t owner, const SharedBytes& replacement)
 uint32_t
 KeyStore::GetCount() const
 {
-    return m_known + static_cast<uint32_t>(
-                         std::count_if(m_others.begin(), m_others.end(), [this](const auto& other) {
-                             return !IsWithin(other.first, 0, m_known);
-                         }));
+    return m_known +
+           static_cast<uint32_t>(
+               std::count_if(m_others->begin(), m_others->end(), [this](const auto& other) {
+                   return !IsWithin(other.first, 0, m_known);
+               }));
 }
 
 std::vector<uint32_t>
@@ -298,7 +299,7 @@ KeyStore::GetOwners() const
 {
     const auto& all = m_pool->GetDirectory(m_kind).owners;
     std::vector<uint32_t> owners(all.begin(), all.begin() + m_known);
-    for (const auto& [owner, key] : m_others)
+    for (const auto& [owner, key] : *m_others)
     {
         if (!IsWithin(owner, 0, m_known))
         {
@@ -314,7 +315,7 @@ KeyStore::GetBytes() const
 {
     const auto& directory = m_pool->GetDirectory(m_kind);
     uint64_t bytes = m_known == 0 ? 0 : directory.bytes[m_known - 1];
-    for (const auto& [owner, key] : m_others)
+    for (const auto& [owner, key] : *m_others)
     {
         bytes += m_pool->Get(key).GetSize();
         if (IsWithin(owner, 0, m_known))

@@ -8,6 +8,7 @@
 #define KEY_STORE_H
 
 #include "ns3/key-owner.h"
+#include "ns3/seldom.h"
 #include "ns3/shared-bytes.h"
 
 #include <array>
@@ -154,8 +155,8 @@ class KeyStore
     std::shared_ptr<KeyPool> m_pool;
     KeyPool::Kind m_kind;
     uint32_t m_known{0};                            //!< the first so many of the directory
-    std::map<uint32_t, KeyPool::Id> m_others;       //!< what is not so, by owner
-    std::map<uint32_t, SharedBytes> m_replacements; //!< of tampered copies, by owner
+    Seldom<std::map<uint32_t, KeyPool::Id>> m_others;       //!< what is not so, by owner
+    Seldom<std::map<uint32_t, SharedBytes>> m_replacements; //!< of tampered copies, by owner
 };
 
 } // namespace iotledger

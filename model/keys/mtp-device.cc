@@ -7,6 +7,7 @@
 #include "mtp-device.h"
 
 #include "ns3/mtp-topic.h"
+#include "ns3/prefetch.h"
 #include "ns3/simulator.h"
 
 #include <utility>
@@ -311,6 +312,8 @@ MtpDevice::Publish(const std::string& topic, const MtpMessage& message)
 void
 MtpDevice::TakePublish(const MqttPublish& publish, Time arrived)
 {
+    Prefetch(this);
+    Prefetch(m_keys.get());
     m_messageReceived(m_settings.number, publish, arrived);
     if (m_scheduling && CanWait(publish.payload))
     {

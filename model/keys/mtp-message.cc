@@ -16,7 +16,6 @@ namespace
 
 using Kind = MtpHeading::Kind;
 
-constexpr std::size_t LEAST_SIZE = 5;       //!< [B] kind and an integer, as of no keys
 constexpr std::size_t ENTRY_SIZE = 6;       //!< [B] of an owner's key without its bytes
 constexpr std::size_t DIGEST_SIZE = 32;     //!< [B] of SHA-256
 constexpr uint32_t TOPIC_BIT = 0x8000'0000; //!< of an owner
@@ -226,19 +225,6 @@ DecodeMtp(const SharedBytes& payload)
         return std::nullopt;
     }
     return message;
-}
-
-std::optional<MtpHeading>
-PeekMtp(const SharedBytes& payload)
-{
-    if (payload.GetSize() < LEAST_SIZE || payload[0] < uint8_t(Kind::REGISTER) ||
-        payload[0] > uint8_t(Kind::PROOF))
-    {
-        return std::nullopt;
-    }
-    return MtpHeading{static_cast<Kind>(payload[0]),
-                      payload.GetInteger<uint32_t>(1),
-                      payload.GetInteger<uint32_t>(5)};
 }
 
 void

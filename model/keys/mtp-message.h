@@ -136,7 +136,18 @@ struct MtpHeading
 };
 
 /// @return the heading of @p payload, or nothing if it is no MTP message.
-std::optional<MtpHeading> PeekMtp(const SharedBytes& payload);
+inline std::optional<MtpHeading>
+PeekMtp(const SharedBytes& payload)
+{
+    constexpr std::size_t LEAST_SIZE = 5; // [B] kind and an integer, as of no keys
+    const auto kind = static_cast<MtpHeading::Kind>(payload.GetInteger<uint8_t>(0));
+    if (payload.GetSize() < LEAST_SIZE || kind < MtpHeading::Kind::REGISTER ||
+        kind > MtpHeading::Kind::PROOF)
+    {
+        return std::nullopt;
+    }
+    return MtpHeading{kind, payload.GetInteger<uint32_t>(1), payload.GetInteger<uint32_t>(5)};
+}
 
 // These write and read the fields "sized" and "hybrid", which SSCP has, too.
 void WriteSized(ByteWriter& writer, const SharedBytes& bytes);

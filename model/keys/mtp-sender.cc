@@ -127,7 +127,7 @@ MtpSender::Enqueue(const KeyOwner& recipient,
                    VerificationStrategy::EndedCallback verified)
 {
     m_waiting.push_back({{recipient, SharedBytes()}, payload, topic, std::move(verified)});
-    if (m_next.IsExpired())
+    if (!m_next.IsSet())
     {
         SendNext();
     }
@@ -204,7 +204,7 @@ MtpSender::EndVerification(const Outgoing& outgoing, VerificationResult result)
     }
     if (!m_waiting.empty())
     {
-        m_next = Simulator::ScheduleNow(&MtpSender::SendNext, this);
+        m_next.Set(Time(), [this] { SendNext(); });
     }
 }
 

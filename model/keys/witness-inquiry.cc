@@ -6,8 +6,6 @@
 
 #include "witness-inquiry.h"
 
-#include "ns3/simulator.h"
-
 #include <algorithm>
 #include <utility>
 
@@ -28,10 +26,7 @@ WitnessInquiry::Start(const VerificationParts& parts,
     m_operation = operation;
     m_tally = std::make_unique<AnswerTally>(std::move(witnesses));
     m_ended = std::move(ended);
-    m_timeout = Simulator::Schedule(parts.timeout,
-                                    &WitnessInquiry::End,
-                                    this,
-                                    VerificationOutcome::TIMEOUT);
+    m_timeout.Set(parts.timeout, [this] { End(VerificationOutcome::TIMEOUT); });
     for (const auto& topic : topics)
     {
         parts.publish(topic, MtpVerify{parts.number, operation, target});

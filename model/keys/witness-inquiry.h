@@ -7,7 +7,7 @@
 #ifndef WITNESS_INQUIRY_H
 #define WITNESS_INQUIRY_H
 
-#include "ns3/event-id.h"
+#include "ns3/alarm.h"
 #include "ns3/verification-strategy.h"
 
 #include <cstdint>
@@ -87,7 +87,7 @@ class WitnessInquiry
     uint32_t m_operation{0};
     std::unique_ptr<AnswerTally> m_tally; //!< of what is under way
     EndedCallback m_ended;
-    EventId m_timeout;
+    Alarm m_timeout;
 };
 
 } // namespace iotledger

@@ -9,12 +9,14 @@
 #include "ns3/abort.h"
 #include "ns3/assert.h"
 #include "ns3/boolean.h"
+#include "ns3/direct-simulator.h"
 #include "ns3/mqtt-codec.h"
 #include "ns3/mqtt-connect-rules.h"
 #include "ns3/mqtt-framing.h"
 #include "ns3/mqtt-string.h"
 #include "ns3/mqtt-topic-levels.h"
 #include "ns3/pointer.h"
+#include "ns3/prefetch.h"
 #include "ns3/simulator.h"
 #include "ns3/string.h"
 #include "ns3/uinteger.h"
@@ -414,7 +416,7 @@ uint64_t
 MqttBroker::GetMemory() const
 {
     const auto& profile = m_costs.profile;
-    const MqttHeld retained = m_dispatcher.GetRouter().GetRetained().GetHeld(Simulator::Now());
+    const MqttHeld retained = m_dispatcher.GetRouter().GetRetained().GetHeld(GetNow());
     const MqttHeld queued = m_sessions.GetQueued();
     if (!profile)
     {
@@ -435,7 +437,7 @@ Time
 MqttBroker::GetOutboxWait() const
 {
     Time longest;
-    m_sessions.ForEach([&longest, now = Simulator::Now()](const MqttSession& session) {
+    m_sessions.ForEach([&longest, now = GetNow()](const MqttSession& session) {
         longest = std::max(longest, session.connection ? session.outbox.GetWait(now) : Time());
     });
     return longest;
@@ -514,7 +516,7 @@ MqttBroker::StopApplication()
 void
 MqttBroker::Launch()
 {
-    m_started = Simulator::Now();
+    m_started = GetNow();
     m_database.Load(m_sessions, m_dispatcher.GetRouter());
     PlanSave();
     m_transport->Listen(GetNode(),
@@ -578,7 +580,7 @@ MqttBroker::TakePacket(MqttSlotId from, const SharedBytes& bytes)
     {
         ++m_statistics.packetsReceived;
         m_statistics.bytesReceived += bytes.GetSize();
-        m_dispatcher.Receive(*connection, {from, bytes, Simulator::Now(), std::nullopt});
+        m_dispatcher.Receive(*connection, {from, bytes, GetNow(), std::nullopt});
     }
 }
 
@@ -597,7 +599,7 @@ MqttBroker::TakeClosed(MqttSlotId from, MessageChannel::CloseReason reason)
         return;
     }
     // Packets that came before are read first.
-    m_dispatcher.Receive(*connection, {from, SharedBytes(), Simulator::Now(), reason});
+    m_dispatcher.Receive(*connection, {from, SharedBytes(), GetNow(), reason});
 }
 
 void
@@ -614,6 +616,7 @@ MqttBroker::Read(const Inbound& inbound)
     {
         return;
     }
+    Prefetch(from->session, 1); // its first line has the names
     if (inbound.closed == MessageChannel::CloseReason::MALFORMED)
     {
         HandleFault(
@@ -1019,7 +1022,7 @@ MqttBroker::MakeMessage(MqttPublish publish) const
 {
     publish.dup = false; // [MQTT-3.3.1-3]
     publish.packetId = 0;
-    return std::make_shared<const MqttMessage>(MqttMessage{std::move(publish), Simulator::Now()});
+    return std::make_shared<const MqttMessage>(MqttMessage{std::move(publish), GetNow()});
 }
 
 bool
@@ -1037,8 +1040,8 @@ void
 MqttBroker::PublishSysTopics()
 {
     const auto& subscriptions = m_dispatcher.GetRouter().GetSubscriptions();
-    const MqttHeld retained = m_dispatcher.GetRouter().GetRetained().GetHeld(Simulator::Now());
-    const MqttBrokerStatistics::State state{Simulator::Now() - m_started,
+    const MqttHeld retained = m_dispatcher.GetRouter().GetRetained().GetHeld(GetNow());
+    const MqttBrokerStatistics::State state{GetNow() - m_started,
                                             m_connected,
                                             m_sessions.GetCount(),
                                             subscriptions.GetCount(),

@@ -47,7 +47,7 @@ MqttClientSession::Publish(MqttPublish publish, Done sent, Answered answered)
 {
     NS_ASSERT_MSG(IsMqttTopicName(publish.topic), "not a topic name: " << publish.topic);
     NS_ASSERT_MSG(publish.qos <= 2, "QoS " << +publish.qos);
-    auto& line = publish.qos > 0 ? m_messages : m_others;
+    auto& line = publish.qos > 0 ? m_open.Edit().messages : m_others;
     line.push_back({std::move(publish), std::move(sent), std::move(answered), m_places++});
 }
 
@@ -124,13 +124,15 @@ MqttClientSession::Open(const MqttConnack& connack)
     if (!connack.sessionPresent)
     {
         Forget();
+        return;
     }
-    for (const auto& sent : m_sent) // in no order yet
+    auto& open = m_open.Edit();
+    for (const auto& sent : open.sent) // in no order yet
     {
-        m_again.push_back(sent.first);
+        open.again.push_back(sent.first);
     }
-    m_again.sort([this](uint16_t a, uint16_t b) {
-        return m_sent.at(a).count < m_sent.at(b).count; // [MQTT-4.6.0-1]
+    open.again.sort([&open](uint16_t a, uint16_t b) {
+        return open.sent.at(a).count < open.sent.at(b).count; // [MQTT-4.6.0-1]
     });
 }
 
@@ -139,13 +141,14 @@ MqttClientSession::Close()
 {
     m_isOpen = false;
     m_inFlight = 0;
-    m_again.clear();
+    auto& open = m_open.Edit();
+    open.again.clear();
     m_aliases = nullptr;
     if (!m_outlives)
     {
         Forget();
     }
-    for (auto sent = m_sent.begin(); sent != m_sent.end();) // the order does not matter
+    for (auto sent = open.sent.begin(); sent != open.sent.end();) // the order does not matter
     {
         sent->second.isOut = false;
         const bool isRequest = sent->second.stage >= Stage::SUBSCRIBE;
@@ -153,14 +156,14 @@ MqttClientSession::Close()
         {
             m_ids.Release(sent->first);
         }
-        sent = isRequest ? m_sent.erase(sent) : std::next(sent);
+        sent = isRequest ? open.sent.erase(sent) : std::next(sent);
     }
 }
 
 std::optional<MqttClientSession::Outgoing>
 MqttClientSession::Next()
 {
-    if (m_isOpen && !m_again.empty() && HasWindow())
+    if (m_isOpen && !m_open->again.empty() && HasWindow())
     {
         return NextAgain();
     }
@@ -242,7 +245,7 @@ MqttClientSession::Read(const SharedBytes& bytes, MqttFault& fault)
 bool
 MqttClientSession::Accept(const MqttPublish& publish)
 {
-    return publish.qos < 2 || m_received.insert(publish.packetId).second;
+    return publish.qos < 2 || m_open.Edit().received.insert(publish.packetId).second;
 }
 
 SharedBytes
@@ -266,15 +269,16 @@ MqttClientSession::Answer(const MqttPacket& packet) const
     {
         if (!IsFailure(pubrec->reasonCode))
         {
-            const auto sent = m_sent.find(pubrec->packetId);
-            const bool isKnown = sent != m_sent.end() && (sent->second.stage == Stage::QOS_2 ||
-                                                          sent->second.stage == Stage::RELEASED);
+            const auto sent = m_open->sent.find(pubrec->packetId);
+            const bool isKnown =
+                sent != m_open->sent.end() &&
+                (sent->second.stage == Stage::QOS_2 || sent->second.stage == Stage::RELEASED);
             answer = MqttPubrel{pubrec->packetId, isKnown ? MqttReasonCode::SUCCESS : UNKNOWN};
         }
     }
     else if (const auto* pubrel = std::get_if<MqttPubrel>(&packet))
     {
-        const bool isKnown = m_received.count(pubrel->packetId) > 0;
+        const bool isKnown = m_open->received.count(pubrel->packetId) > 0;
         answer = MqttPubcomp{pubrel->packetId, isKnown ? MqttReasonCode::SUCCESS : UNKNOWN};
     }
     return answer ? MqttCodec::Encode(*answer, m_version) : SharedBytes();
@@ -301,7 +305,7 @@ MqttClientSession::Acknowledge(const MqttPacket& packet)
     }
     if (const auto* pubrel = std::get_if<MqttPubrel>(&packet))
     {
-        m_received.erase(pubrel->packetId);
+        m_open.Edit().received.erase(pubrel->packetId);
     }
     else if (const auto* pubrec = std::get_if<MqttPubrec>(&packet))
     {
@@ -309,8 +313,8 @@ MqttClientSession::Acknowledge(const MqttPacket& packet)
         {
             return Finish(pubrec->packetId, Stage::QOS_2, packet);
         }
-        const auto sent = m_sent.find(pubrec->packetId);
-        if (sent != m_sent.end() && sent->second.stage == Stage::QOS_2)
+        const auto sent = m_open.Edit().sent.find(pubrec->packetId);
+        if (sent != m_open->sent.end() && sent->second.stage == Stage::QOS_2)
         {
             sent->second.stage = Stage::RELEASED;
             sent->second.publish = nullptr; // [MQTT-4.3.3-6]: it must not go again
@@ -328,7 +332,7 @@ MqttClientSession::GetInFlight() const
 std::size_t
 MqttClientSession::GetWaiting() const
 {
-    return m_messages.size() + m_others.size();
+    return m_open->messages.size() + m_others.size();
 }
 
 MqttVersion
@@ -347,9 +351,10 @@ MqttClientSession::HasWindow() const
 std::list<MqttClientSession::Waiting>&
 MqttClientSession::GetNextLine()
 {
-    const bool isMessage = !m_messages.empty() && HasWindow() &&
-                           (m_others.empty() || m_messages.front().place < m_others.front().place);
-    return isMessage ? m_messages : m_others;
+    const bool isMessage =
+        !m_open->messages.empty() && HasWindow() &&
+        (m_others.empty() || m_open->messages.front().place < m_others.front().place);
+    return isMessage ? m_open.Edit().messages : m_others;
 }
 
 MqttFault
@@ -401,8 +406,8 @@ MqttClientSession::Check(const MqttPacket& packet) const
 MqttFault
 MqttClientSession::CheckAnswer(uint16_t id, Stage stage, std::optional<std::size_t> codes) const
 {
-    const auto sent = m_sent.find(id);
-    const bool answers = sent != m_sent.end() && sent->second.stage == stage &&
+    const auto sent = m_open->sent.find(id);
+    const bool answers = sent != m_open->sent.end() && sent->second.stage == stage &&
                          (!codes || *codes == sent->second.filters);
     return answers ? MqttFault{}
                    : ProtocolError("SUBACK or UNSUBACK answers nothing "
@@ -412,8 +417,8 @@ MqttClientSession::CheckAnswer(uint16_t id, Stage stage, std::optional<std::size
 MqttFault
 MqttClientSession::CheckPublish(const MqttPublish& publish) const
 {
-    const bool isOneMore = publish.qos > 0 && m_received.count(publish.packetId) == 0;
-    return isOneMore && m_received.size() >= m_receiveMaximum // QoS 1 is acknowledged at once
+    const bool isOneMore = publish.qos > 0 && m_open->received.count(publish.packetId) == 0;
+    return isOneMore && m_open->received.size() >= m_receiveMaximum // QoS 1 is acknowledged at once
                ? MqttFault{MqttReasonCode::RECEIVE_MAXIMUM_EXCEEDED,
                            "more than the receive maximum [MQTT-3.3.4-9]"}
                : MqttFault{};
@@ -422,10 +427,10 @@ MqttClientSession::CheckPublish(const MqttPublish& publish) const
 std::optional<MqttClientSession::Outgoing>
 MqttClientSession::NextAgain()
 {
-    const uint16_t id = m_again.front();
-    m_again.pop_front();
-    const auto found = m_sent.find(id);
-    if (found == m_sent.end())
+    const uint16_t id = m_open->again.front();
+    m_open.Edit().again.pop_front();
+    const auto found = m_open.Edit().sent.find(id);
+    if (found == m_open->sent.end())
     {
         return Next(); // answered meanwhile
     }
@@ -494,7 +499,7 @@ MqttClientSession::NextNumbered(Waiting& waiting)
         sent.publish = std::make_unique<MqttPublish>(std::move(*publish));
     }
     sent.answered = std::move(waiting.answered);
-    m_sent.emplace(id, std::move(sent));
+    m_open.Edit().sent.emplace(id, std::move(sent));
     return Outgoing{std::move(bytes), std::move(waiting.sent)};
 }
 
@@ -530,16 +535,21 @@ MqttClientSession::Encode(const MqttPublish& publish)
 MqttClientSession::Done
 MqttClientSession::Finish(uint16_t id, Stage stage, const MqttPacket& answer)
 {
-    const auto sent = m_sent.find(id);
-    if (sent == m_sent.end() || sent->second.stage != stage)
+    const auto sent = m_open.Edit().sent.find(id);
+    if (sent == m_open->sent.end() || sent->second.stage != stage)
     {
         return nullptr; // it answers nothing: the standard names no error for that
     }
     const bool isCounted = stage < Stage::SUBSCRIBE && sent->second.isOut;
     m_inFlight -= isCounted ? 1 : 0;
     const Answered answered = std::move(sent->second.answered);
-    m_sent.erase(sent);
+    m_open.Edit().sent.erase(sent);
     m_ids.Release(id);
+    if (stage >= Stage::SUBSCRIBE && m_open->sent.empty() && m_open->received.empty() &&
+        m_open->messages.empty() && m_open->again.empty())
+    {
+        m_open = {}; // a client of QoS 0 will not need it again
+    }
     if (!answered)
     {
         return nullptr;
@@ -551,8 +561,11 @@ void
 MqttClientSession::Forget()
 {
     m_ids = {};
-    m_sent.clear();
-    m_received.clear();
+    if (m_open.IsEdited())
+    {
+        m_open.Edit().sent.clear();
+        m_open.Edit().received.clear();
+    }
 }
 
 } // namespace iotledger

@@ -11,6 +11,7 @@
 #include "ns3/mqtt-packet.h"
 #include "ns3/mqtt-topic-aliases.h"
 #include "ns3/nstime.h"
+#include "ns3/seldom.h"
 
 #include <functional>
 #include <list>
@@ -129,6 +130,15 @@ class MqttClientSession
         Answered answered;
     };
 
+    /// All that waits for an answer or for the window. At QoS 0 that is only a subscription.
+    struct Exchanges
+    {
+        std::list<Waiting> messages;   //!< of QoS 1 and 2 that wait
+        std::list<uint16_t> again;     //!< ids of sent ones to be sent again, in order
+        std::map<uint16_t, Sent> sent; //!< by packet id
+        std::set<uint16_t> received;   //!< ids of QoS 2 messages before PUBREL
+    };
+
     /// What the server accepts (3.2.2.3).
     struct Limits
     {
@@ -162,14 +172,11 @@ class MqttClientSession
     uint16_t m_sendMaximum{UINT16_MAX};
     Limits m_server;
     uint32_t m_count{0};
-    uint16_t m_inFlight{0}; //!< messages of m_sent in flight on this connection
+    uint16_t m_inFlight{0}; //!< sent messages that are in flight on this connection
+    uint32_t m_places{0};   //!< calls so far
     MqttPacketIds m_ids;
-    std::list<Waiting> m_messages;   //!< of QoS 1 and 2 that wait; an empty std::deque takes 576 B
-    std::list<Waiting> m_others;     //!< packets that wait for no window
-    uint32_t m_places{0};            //!< calls so far
-    std::list<uint16_t> m_again;     //!< ids of m_sent to be sent again, in order
-    std::map<uint16_t, Sent> m_sent; //!< by packet id
-    std::set<uint16_t> m_received;   //!< ids of QoS 2 messages before PUBREL
+    std::list<Waiting> m_others; //!< that wait for no window; an empty std::deque takes 576 B
+    Seldom<Exchanges> m_open;
     std::unique_ptr<MqttTopicAliases> m_aliases; //!< null: none in use
 };
 

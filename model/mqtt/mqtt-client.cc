@@ -11,6 +11,7 @@
 #include "ns3/mqtt-codec.h"
 #include "ns3/mqtt-framing.h"
 #include "ns3/mqtt-string.h"
+#include "ns3/prefetch.h"
 #include "ns3/simulator.h"
 #include "ns3/string.h"
 #include "ns3/uinteger.h"
@@ -560,7 +561,8 @@ void
 MqttClient::Connect()
 {
     m_state = State::CONNECTING;
-    auto channel = m_transport->Connect(GetNode(), m_remote, std::make_shared<MqttFraming>());
+    static const auto framing = std::make_shared<const MqttFraming>();
+    auto channel = m_transport->Connect(GetNode(), m_remote, framing);
     channel->SetNoDelay(m_noDelay);
     channel->SetConnectedCallback([this] {
         m_isCutOff = false;
@@ -607,7 +609,7 @@ MqttClient::AwaitHandshake()
     const Time left = m_link.GetLastReceived() + m_keepAlive - Simulator::Now();
     if (left.IsStrictlyPositive())
     {
-        m_reconnection = Simulator::Schedule(left, &MqttClient::AwaitHandshake, this);
+        m_reconnection.Set(left, [this] { AwaitHandshake(); });
         return;
     }
     m_link.Abort();
@@ -695,6 +697,7 @@ MqttClient::HandlePacket(const SharedBytes& bytes, Time arrived)
     {
         return;
     }
+    Prefetch(this);
     MqttFault fault;
     const auto packet = m_session.Read(bytes, fault);
     if (!packet)
@@ -890,7 +893,7 @@ MqttClient::End(MessageChannel::CloseReason reason, bool mayReturn)
         const Time jitter = m_reconnectJitter.IsZero()
                                 ? Time()
                                 : Seconds(GetJitter().GetValue(0, m_reconnectJitter.GetSeconds()));
-        m_reconnection = Simulator::Schedule(m_nextDelay + jitter, &MqttClient::Connect, this);
+        m_reconnection.Set(m_nextDelay + jitter, [this] { Connect(); });
         m_nextDelay = std::min(drawsDelays ? m_extras->nextDelay(m_nextDelay) : 2 * m_nextDelay,
                                std::max(m_nextDelay, m_maximumReconnectDelay));
     }

@@ -6,8 +6,10 @@
 
 #include "mqtt-delivery-queue.h"
 
+#include "ns3/direct-simulator.h"
 #include "ns3/mqtt-codec.h"
 #include "ns3/mqtt-connection.h"
+#include "ns3/prefetch.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -117,6 +119,29 @@ MqttDeliveryQueue::GetFront()
     return fanOuts.empty() ? nullptr : &fanOuts.front();
 }
 
+void
+MqttDeliveryQueue::PrefetchNext(const FanOut& fanOut) const
+{
+    if (fanOut.next + 3 >= fanOut.recipients.size())
+    {
+        return;
+    }
+    // Each step reads what the one before it has fetched for the same recipient.
+    const auto find = [&](std::size_t ahead) {
+        return m_sessions.Find(fanOut.recipients[fanOut.next + ahead].session);
+    };
+    Prefetch(find(3));
+    if (const auto* session = find(2))
+    {
+        Prefetch(session->connection);
+    }
+    if (const auto* session = find(1); session && session->connection)
+    {
+        constexpr std::size_t CHANNEL = 384; // [B] about those of a FlowChannel
+        Prefetch(PeekPointer(session->connection->channel), CHANNEL);
+    }
+}
+
 bool
 MqttDeliveryQueue::Advance()
 {
@@ -125,6 +150,7 @@ MqttDeliveryQueue::Advance()
     {
         if (fanOut->next < fanOut->recipients.size())
         {
+            PrefetchNext(*fanOut);
             if (Prepare(*fanOut, fanOut->recipients[fanOut->next++]))
             {
                 m_current = fanOut;
@@ -164,7 +190,7 @@ MqttDeliveryQueue::Prepare(FanOut& fanOut, MqttRecipient& recipient)
     }
     else
     {
-        for (const auto& expired : session->outbox.TakeExpired(Simulator::Now()))
+        for (const auto& expired : session->outbox.TakeExpired(GetNow()))
         {
             m_handlers.dropped(session->clientId, *expired.message);
         }
@@ -217,7 +243,7 @@ MqttDeliveryQueue::Encode(FanOut& fanOut,
                           const MqttConnection& connection)
 {
     const MqttVersion version = connection.reader.GetVersion();
-    const int64_t remaining = fanOut.message->GetRemaining(Simulator::Now());
+    const int64_t remaining = fanOut.message->GetRemaining(GetNow());
     if (remaining < 0 && !recipient.dup) // [MQTT-3.3.2-5]; not once it was sent [MQTT-4.3.3-7]
     {
         return false;

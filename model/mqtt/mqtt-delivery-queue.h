@@ -95,6 +95,7 @@ class MqttDeliveryQueue
     };
 
     FanOut* GetFront();
+    void PrefetchNext(const FanOut& fanOut) const; //!< what the next deliveries will read
     MqttConnection* FindReceiver(MqttSlotId session) const;
     bool Prepare(FanOut& fanOut, MqttRecipient& recipient);
     bool HandOver(const FanOut& fanOut, const MqttRecipient& recipient) const;

@@ -6,7 +6,9 @@
 
 #include "mqtt-link.h"
 
+#include "ns3/direct-simulator.h"
 #include "ns3/mqtt-codec.h"
+#include "ns3/prefetch.h"
 #include "ns3/simulator.h"
 
 #include <utility>
@@ -57,10 +59,10 @@ MqttLink::Open(Ptr<MessageChannel> channel, ReceivedCallback received, ClosedCal
     m_closed = std::move(closed);
     m_isOpen = true;
     m_channel->SetReceivedCallback([this](const SharedBytes& packet) {
-        Receive({packet, Simulator::Now(), std::nullopt});
+        Receive({packet, GetNow(), std::nullopt});
     });
     m_channel->SetClosedCallback([this](MessageChannel::CloseReason reason) {
-        Receive({SharedBytes(), Simulator::Now(), reason});
+        Receive({SharedBytes(), GetNow(), reason});
     });
 }
 
@@ -104,7 +106,7 @@ MqttLink::SendPaid(const SharedBytes& packet)
 {
     if (m_isOpen)
     {
-        m_lastSent = Simulator::Now();
+        m_lastSent = GetNow();
         m_channel->Send(packet);
     }
 }
@@ -116,6 +118,8 @@ MqttLink::Receive(Inbound inbound)
     {
         return;
     }
+    Prefetch(this);
+    Prefetch(PeekPointer(m_strand));
     Time cost;
     if (m_readCost && !inbound.closed)
     {

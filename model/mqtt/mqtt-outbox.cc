@@ -43,10 +43,11 @@ std::vector<MqttDelivery>
 MqttOutbox::TakeExpired(Time now)
 {
     std::vector<MqttDelivery> expired;
-    while (!m_expiries.empty() && m_expiries.begin()->first <= now)
+    while (!m_kept->expiries.empty() && m_kept->expiries.begin()->first <= now)
     {
-        expired.push_back(TakeFromQueue(m_queue.find(m_expiries.begin()->second)));
-        m_ids.Release(expired.back().packetId);
+        expired.push_back(
+            TakeFromQueue(m_kept.Edit().queue.find(m_kept->expiries.begin()->second)));
+        m_kept.Edit().ids.Release(expired.back().packetId);
     }
     return expired;
 }
@@ -59,7 +60,7 @@ MqttOutbox::Offer(MqttDelivery& delivery, bool isConnected, std::size_t unsent)
         const bool isFull = m_limits.queued != 0 && unsent >= m_limits.queued;
         return !isConnected ? Verdict::MISSED : isFull ? Verdict::DROPPED : Verdict::SEND;
     }
-    if (isConnected && m_queue.empty() && HasWindow())
+    if (isConnected && m_kept->queue.empty() && HasWindow())
     {
         PutInFlight(delivery);
         return Verdict::SEND;
@@ -69,21 +70,21 @@ MqttOutbox::Offer(MqttDelivery& delivery, bool isConnected, std::size_t unsent)
         return Verdict::DROPPED;
     }
     MqttDelivery waiting = delivery;
-    waiting.packetId = m_ids.Allocate(); // as mosquitto; 0 if none is free yet
-    PutInQueue(m_queue.empty() ? 0 : m_queue.rbegin()->first + 1, std::move(waiting));
+    waiting.packetId = m_kept.Edit().ids.Allocate(); // as mosquitto; 0 if none is free yet
+    PutInQueue(m_kept->queue.empty() ? 0 : m_kept->queue.rbegin()->first + 1, std::move(waiting));
     return Verdict::QUEUED;
 }
 
 std::optional<MqttDelivery>
 MqttOutbox::Next()
 {
-    const std::size_t released = std::exchange(m_released, 0);
-    if (m_queue.empty() || (released == 0 && !HasWindow()))
+    const uint32_t released = std::exchange(m_released, 0);
+    if (m_kept->queue.empty() || (released == 0 && !HasWindow()))
     {
         return std::nullopt;
     }
     m_released = released > 0 ? released - 1 : 0;
-    MqttDelivery delivery = TakeFromQueue(m_queue.begin());
+    MqttDelivery delivery = TakeFromQueue(m_kept.Edit().queue.begin());
     PutInFlight(delivery);
     return delivery;
 }
@@ -92,7 +93,7 @@ bool
 MqttOutbox::HandlePuback(uint16_t packetId)
 {
     const auto message = Find(packetId);
-    if (message == m_inFlight.end())
+    if (message == m_kept->inFlight.end())
     {
         return true;
     }
@@ -109,7 +110,7 @@ bool
 MqttOutbox::HandlePubrec(uint16_t packetId, bool isRefusal)
 {
     const auto message = Find(packetId);
-    if (message == m_inFlight.end())
+    if (message == m_kept->inFlight.end())
     {
         return true;
     }
@@ -130,7 +131,7 @@ bool
 MqttOutbox::HandlePubcomp(uint16_t packetId)
 {
     const auto message = Find(packetId);
-    if (message == m_inFlight.end())
+    if (message == m_kept->inFlight.end())
     {
         return true;
     }
@@ -146,15 +147,16 @@ MqttOutbox::HandlePubcomp(uint16_t packetId)
 bool
 MqttOutbox::IsInFlight(uint16_t packetId) const
 {
-    return std::any_of(m_inFlight.begin(), m_inFlight.end(), [&](const InFlight& message) {
-        return message.delivery.packetId == packetId;
-    });
+    return std::any_of(
+        m_kept->inFlight.begin(),
+        m_kept->inFlight.end(),
+        [&](const InFlight& message) { return message.delivery.packetId == packetId; });
 }
 
 void
 MqttOutbox::Discard(uint16_t packetId)
 {
-    if (const auto message = Find(packetId); message != m_inFlight.end())
+    if (const auto message = Find(packetId); message != m_kept->inFlight.end())
     {
         Complete(message);
     }
@@ -163,26 +165,30 @@ MqttOutbox::Discard(uint16_t packetId)
 void
 MqttOutbox::HandOver(const std::function<bool(const MqttDelivery&)>& take)
 {
+    if (!m_kept.IsEdited())
+    {
+        return;
+    }
     const auto isTaken = [&take](const MqttDelivery& delivery, bool wasSent) {
         return delivery.group != NO_MQTT_SLOT && !(wasSent && delivery.qos == 2) && take(delivery);
     };
     std::list<InFlight> kept;
-    for (auto& message : m_inFlight)
+    for (auto& message : m_kept.Edit().inFlight)
     {
         if (isTaken(message.delivery, true))
         {
-            m_ids.Release(message.delivery.packetId);
+            m_kept.Edit().ids.Release(message.delivery.packetId);
             continue;
         }
         kept.push_back(std::move(message));
     }
-    m_inFlight = std::move(kept);
-    for (auto waiting = m_queue.begin(); waiting != m_queue.end();)
+    m_kept.Edit().inFlight = std::move(kept);
+    for (auto waiting = m_kept.Edit().queue.begin(); waiting != m_kept.Edit().queue.end();)
     {
         const auto current = waiting++;
         if (isTaken(current->second, current->second.dup))
         {
-            m_ids.Release(TakeFromQueue(current).packetId);
+            m_kept.Edit().ids.Release(TakeFromQueue(current).packetId);
         }
     }
 }
@@ -190,9 +196,13 @@ MqttOutbox::HandOver(const std::function<bool(const MqttDelivery&)>& take)
 std::vector<MqttOutbox::Retry>
 MqttOutbox::TakeRetries()
 {
+    if (!m_kept.IsEdited())
+    {
+        return {};
+    }
     PutBack();
     std::vector<Retry> retries;
-    for (const auto& message : m_inFlight)
+    for (const auto& message : m_kept->inFlight)
     {
         retries.push_back({std::nullopt, message.delivery.packetId});
         if (!message.isReleased)
@@ -209,7 +219,7 @@ MqttOutbox::PutBack()
     std::list<InFlight> kept;
     std::vector<MqttDelivery> waiting;
     std::size_t sent = 0;
-    for (auto& message : m_inFlight)
+    for (auto& message : m_kept.Edit().inFlight)
     {
         message.delivery.dup = true; // [MQTT-3.3.1-1]
         if (message.isReleased || !m_receiveMaximum || sent++ < *m_receiveMaximum)
@@ -219,8 +229,8 @@ MqttOutbox::PutBack()
         }
         waiting.push_back(std::move(message.delivery));
     }
-    m_inFlight = std::move(kept);
-    int64_t place = m_queue.empty() ? 0 : m_queue.begin()->first;
+    m_kept.Edit().inFlight = std::move(kept);
+    int64_t place = m_kept->queue.empty() ? 0 : m_kept->queue.begin()->first;
     for (auto delivery = waiting.rbegin(); delivery != waiting.rend(); ++delivery)
     {
         PutInQueue(--place, std::move(*delivery));
@@ -230,18 +240,19 @@ MqttOutbox::PutBack()
 std::size_t
 MqttOutbox::GetInFlight() const
 {
-    return m_inFlight.size();
+    return m_kept->inFlight.size();
 }
 
 MqttHeld
 MqttOutbox::GetQueued(Time now) const
 {
-    MqttHeld held{m_queue.size(), m_queuedBytes};
-    for (auto expiry = m_expiries.begin(); expiry != m_expiries.end() && expiry->first <= now;
+    MqttHeld held{m_kept->queue.size(), m_kept->queuedBytes};
+    for (auto expiry = m_kept->expiries.begin();
+         expiry != m_kept->expiries.end() && expiry->first <= now;
          ++expiry)
     {
         --held.messages;
-        held.bytes -= m_queue.at(expiry->second).message->publish.payload.GetSize();
+        held.bytes -= m_kept->queue.at(expiry->second).message->publish.payload.GetSize();
     }
     return held;
 }
@@ -250,7 +261,7 @@ MqttHeld
 MqttOutbox::GetHeld(Time now) const
 {
     MqttHeld held = GetQueued(now);
-    for (const auto& message : m_inFlight)
+    for (const auto& message : m_kept->inFlight)
     {
         held.messages += message.isReleased ? 0 : 1;
         held.bytes += message.isReleased ? 0 : message.delivery.message->publish.payload.GetSize();
@@ -269,37 +280,38 @@ MqttOutbox::GetWindow() const
 bool
 MqttOutbox::HasWindow() const
 {
-    return m_inFlight.size() < GetWindow();
+    return m_kept->inFlight.size() < GetWindow();
 }
 
 bool
 MqttOutbox::HasRoom(uint64_t bytes, bool isConnected) const
 {
     // While the client is connected, mosquitto adds the window to what may wait.
-    const std::size_t held = m_queue.size() + (m_limits.keepsWindow ? 0 : m_inFlight.size());
+    const std::size_t held =
+        m_kept->queue.size() + (m_limits.keepsWindow ? 0 : m_kept->inFlight.size());
     const std::size_t most = m_limits.queued + (isConnected ? GetWindow() : 0);
     return (m_limits.queued == 0 || held < most) &&
-           (m_limits.queuedBytes == 0 || m_queuedBytes + bytes <= m_limits.queuedBytes);
+           (m_limits.queuedBytes == 0 || m_kept->queuedBytes + bytes <= m_limits.queuedBytes);
 }
 
 void
 MqttOutbox::PutInQueue(int64_t place, MqttDelivery delivery)
 {
-    m_queuedBytes += delivery.message->publish.payload.GetSize();
+    m_kept.Edit().queuedBytes += delivery.message->publish.payload.GetSize();
     if (const Time expiry = GetExpiry(delivery); expiry != Time::Max())
     {
-        m_expiries.emplace(expiry, place);
+        m_kept.Edit().expiries.emplace(expiry, place);
     }
-    m_queue.emplace(place, std::move(delivery));
+    m_kept.Edit().queue.emplace(place, std::move(delivery));
 }
 
 MqttDelivery
 MqttOutbox::TakeFromQueue(Queue::iterator waiting)
 {
     MqttDelivery delivery = std::move(waiting->second);
-    m_queuedBytes -= delivery.message->publish.payload.GetSize();
-    m_expiries.erase({GetExpiry(delivery), waiting->first});
-    m_queue.erase(waiting);
+    m_kept.Edit().queuedBytes -= delivery.message->publish.payload.GetSize();
+    m_kept.Edit().expiries.erase({GetExpiry(delivery), waiting->first});
+    m_kept.Edit().queue.erase(waiting);
     return delivery;
 }
 
@@ -308,15 +320,16 @@ MqttOutbox::PutInFlight(MqttDelivery& delivery)
 {
     if (delivery.packetId == 0)
     {
-        delivery.packetId = m_ids.Allocate();
+        delivery.packetId = m_kept.Edit().ids.Allocate();
     }
-    m_inFlight.push_back({delivery, false});
+    m_kept.Edit().inFlight.push_back({delivery, false});
 }
 
 std::list<MqttOutbox::InFlight>::iterator
 MqttOutbox::Find(uint16_t packetId)
 {
-    return std::find_if(m_inFlight.begin(), m_inFlight.end(), [&](const InFlight& message) {
+    auto& inFlight = m_kept.Edit().inFlight;
+    return std::find_if(inFlight.begin(), inFlight.end(), [&](const InFlight& message) {
         return message.delivery.packetId == packetId;
     });
 }
@@ -326,22 +339,22 @@ MqttOutbox::Release(std::list<InFlight>::iterator acknowledged)
 {
     if (!m_limits.keepsWindow && !m_receiveMaximum) // a client's own window always holds (4.9)
     {
-        const std::size_t before = std::distance(m_inFlight.begin(), acknowledged);
-        m_released = GetWindow() - std::min(before, GetWindow());
+        const std::size_t before = std::distance(m_kept.Edit().inFlight.begin(), acknowledged);
+        m_released = static_cast<uint32_t>(GetWindow() - std::min(before, GetWindow()));
     }
 }
 
 void
 MqttOutbox::Complete(std::list<InFlight>::iterator message)
 {
-    m_ids.Release(message->delivery.packetId);
-    m_inFlight.erase(message);
+    m_kept.Edit().ids.Release(message->delivery.packetId);
+    m_kept.Edit().inFlight.erase(message);
 }
 
 Time
 MqttOutbox::GetWait(Time now) const
 {
-    return m_queue.empty() ? Time() : now - m_queue.begin()->second.message->received;
+    return m_kept->queue.empty() ? Time() : now - m_kept->queue.begin()->second.message->received;
 }
 
 } // namespace iotledger

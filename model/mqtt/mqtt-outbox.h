@@ -10,6 +10,7 @@
 #include "ns3/mqtt-message.h"
 #include "ns3/mqtt-packet-ids.h"
 #include "ns3/nstime.h"
+#include "ns3/seldom.h"
 
 #include <cstdint>
 #include <functional>
@@ -114,6 +115,17 @@ class MqttOutbox
 
     using Queue = std::map<int64_t, MqttDelivery>;
 
+    /// The messages of QoS 1 and 2.
+    struct Kept
+    {
+        MqttPacketIds ids;
+        std::list<InFlight> inFlight; //!< in order of sending
+        Queue queue;                  //!< by place: the first is the next to go
+        std::set<std::pair<Time, int64_t>>
+            expiries;            //!< of those in the queue that expire, by place
+        uint64_t queuedBytes{0}; //!< [B] of payloads in the queue
+    };
+
     std::size_t GetWindow() const; //!< how many messages may be in flight
     bool HasWindow() const;
     bool HasRoom(uint64_t bytes, bool isConnected) const;
@@ -127,12 +139,8 @@ class MqttOutbox
 
     Limits m_limits;
     std::optional<uint16_t> m_receiveMaximum;
-    std::size_t m_released{0}; //!< waiting messages that the last acknowledgement lets go
-    MqttPacketIds m_ids;
-    std::list<InFlight> m_inFlight;                //!< in order of sending
-    Queue m_queue;                                 //!< by place: the first is the next to go
-    std::set<std::pair<Time, int64_t>> m_expiries; //!< of those in the queue that expire, by place
-    uint64_t m_queuedBytes{0};                     //!< [B] of payloads in the queue
+    uint32_t m_released{0}; //!< waiting messages that the last acknowledgement lets go
+    Seldom<Kept> m_kept;
 };
 
 } // namespace iotledger

@@ -6,6 +6,8 @@
 
 #include "mqtt-packet-ids.h"
 
+#include <algorithm>
+
 namespace ns3
 {
 namespace iotledger
@@ -18,17 +20,27 @@ MqttPacketIds::Allocate()
     {
         return 0;
     }
-    do
+    auto place = std::upper_bound(m_inUse.begin(), m_inUse.end(), m_last);
+    for (;; ++place)
     {
+        place = m_last == UINT16_MAX ? m_inUse.begin() : place;
         m_last = m_last == UINT16_MAX ? 1 : m_last + 1;
-    } while (!m_inUse.insert(m_last).second);
+        if (place == m_inUse.end() || *place != m_last)
+        {
+            break;
+        }
+    }
+    m_inUse.insert(place, m_last);
     return m_last;
 }
 
 bool
 MqttPacketIds::Release(uint16_t id)
 {
-    return m_inUse.erase(id) > 0;
+    const auto [first, end] = std::equal_range(m_inUse.begin(), m_inUse.end(), id);
+    const bool wasInUse = first != end;
+    m_inUse.erase(first, end);
+    return wasInUse;
 }
 
 std::size_t

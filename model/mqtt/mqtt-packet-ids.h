@@ -9,7 +9,7 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <set>
+#include <vector>
 
 namespace ns3
 {
@@ -35,7 +35,7 @@ class MqttPacketIds
 
   private:
     uint16_t m_last{0};
-    std::set<uint16_t> m_inUse;
+    std::vector<uint16_t> m_inUse; //!< in ascending order
 };
 
 } // namespace iotledger

@@ -26,8 +26,17 @@ MqttTopicTree::MqttTopicTree()
 MqttTopicTree::Node*
 MqttTopicTree::FindChild(const Node& node, std::string_view level)
 {
-    const auto child = node.children.find(level);
-    return child == node.children.end() ? nullptr : child->second;
+    const auto child = node.children->find(level);
+    return child == node.children->end() ? nullptr : child->second;
+}
+
+MqttTopicTree::Subscription&
+MqttTopicTree::Find(const Place& place)
+{
+    auto& all = place.node->subscriptions;
+    return *std::partition_point(all.begin(), all.end(), [&place](const Subscription& other) {
+        return other.order < place.order;
+    });
 }
 
 MqttTopicTree::Node&
@@ -45,7 +54,7 @@ MqttTopicTree::GetOrAddChild(Node& node, std::string_view level)
     m_free.pop_back();
     child.level = level;
     child.parent = &node;
-    node.children.emplace(child.level, &child);
+    node.children.Edit().emplace(child.level, &child);
     node.wildcards += MqttTopicLevels::IsWildcard(level) ? 1 : 0;
     return child;
 }
@@ -61,22 +70,15 @@ MqttTopicTree::Subscribe(std::string_view filter, uint32_t subscriber, const Mqt
     }
     m_places.resize(std::max<std::size_t>(m_places.size(), subscriber + 1));
     const auto place = FindPlace(subscriber, node);
-    const bool isNew = place == m_places[subscriber].end();
-    const uint64_t order = isNew ? m_nextOrder : place->order;
-    auto& subscriptions = node->subscriptions; // a new one comes last
-    Match& match = subscriptions.try_emplace(subscriptions.end(), order)->second;
-    match = {order, subscriber, grant.qos, grant.noLocal, grant.retainAsPublished, {}};
-    if (grant.identifier != 0)
+    if (place != m_places[subscriber].end())
     {
-        match.identifiers.push_back(grant.identifier);
+        Find(*place).grant = grant;
+        return false;
     }
-    if (isNew)
-    {
-        m_places[subscriber].push_back({node, order});
-        ++m_nextOrder;
-        ++m_subscriptions;
-    }
-    return isNew;
+    node->subscriptions.push_back({m_nextOrder, subscriber, grant});
+    m_places[subscriber].push_back({node, m_nextOrder++});
+    ++m_subscriptions;
+    return true;
 }
 
 std::vector<std::pair<std::string, MqttGrant>>
@@ -94,11 +96,7 @@ MqttTopicTree::GetFilters(uint32_t subscriber) const
         {
             filter.insert(0, node->level + '/');
         }
-        const Match& match = place.node->subscriptions.at(place.order);
-        const uint32_t identifier = match.identifiers.empty() ? 0 : match.identifiers.front();
-        filters.emplace_back(
-            std::move(filter),
-            MqttGrant{match.qos, match.noLocal, match.retainAsPublished, identifier});
+        filters.emplace_back(std::move(filter), Find(place).grant);
     }
     return filters;
 }
@@ -155,13 +153,19 @@ MqttTopicTree::FindPlace(uint32_t subscriber, const Node* node)
 void
 MqttTopicTree::Remove(const Place& place)
 {
-    place.node->subscriptions.erase(place.order);
+    Find(place).subscriber = NOBODY;
+    if (auto& all = place.node->subscriptions; 2 * ++place.node->removed >= all.size())
+    {
+        const auto isRemoved = [](const Subscription& own) { return own.subscriber == NOBODY; };
+        all.erase(std::remove_if(all.begin(), all.end(), isRemoved), all.end());
+        place.node->removed = 0;
+    }
     --m_subscriptions;
     for (Node* empty = place.node;
-         empty->parent && empty->children.empty() && empty->subscriptions.empty();)
+         empty->parent && empty->children->empty() && empty->subscriptions.empty();)
     {
         Node* parent = empty->parent;
-        parent->children.erase(empty->level);
+        parent->children.Edit().erase(empty->level);
         parent->wildcards -= MqttTopicLevels::IsWildcard(empty->level) ? 1 : 0;
         m_free.push_back(empty);
         empty = parent;
@@ -231,11 +235,16 @@ MqttTopicTree::FindSubscriptions(std::string_view topic,
     matches.reserve(size);
     for (const Node* node : filters)
     {
-        for (const auto& [order, match] : node->subscriptions)
+        for (const auto& [order, subscriber, grant] : node->subscriptions)
         {
-            if (!match.noLocal || match.subscriber != publisher)
+            if (subscriber != NOBODY && (!grant.noLocal || subscriber != publisher))
             {
-                matches.push_back(match);
+                matches.push_back(
+                    {order, subscriber, grant.qos, grant.noLocal, grant.retainAsPublished, {}});
+                if (grant.identifier != 0)
+                {
+                    matches.back().identifiers.push_back(grant.identifier);
+                }
             }
         }
     }

@@ -8,11 +8,11 @@
 #define MQTT_TOPIC_TREE_H
 
 #include "ns3/mqtt-slots.h"
+#include "ns3/seldom.h"
 
 #include <algorithm>
 #include <cstdint>
 #include <deque>
-#include <map>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -105,14 +105,22 @@ class MqttTopicTree
     std::size_t GetNodes() const;      //!< levels of all filters, shared ones counted once
 
   private:
+    struct Subscription
+    {
+        uint64_t order;
+        uint32_t subscriber; //!< NOBODY: it is removed
+        MqttGrant grant;
+    };
+
     /// A level of one or more filters. The wildcards + and # are levels like others.
     struct Node
     {
         std::string level;
         Node* parent{nullptr};
         uint8_t wildcards{0}; //!< how many of its children are + or #
-        std::unordered_map<std::string_view, Node*> children; //!< by their level; never iterated
-        std::map<uint64_t, Match> subscriptions; //!< of the filter that ends here, by order
+        uint32_t removed{0};  //!< of its subscriptions; fewer than the others
+        Seldom<std::unordered_map<std::string_view, Node*>> children; //!< by level; never iterated
+        std::vector<Subscription> subscriptions; //!< of the filter that ends here, by order
     };
 
     /// A subscription, as its subscriber has it.
@@ -124,6 +132,7 @@ class MqttTopicTree
 
     using Places = std::vector<Place>;
 
+    static Subscription& Find(const Place& place);
     static Node* FindChild(const Node& node, std::string_view level);
     Node& GetOrAddChild(Node& node, std::string_view level);
     Node* FindFilter(std::string_view filter);

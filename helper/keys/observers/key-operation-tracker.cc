@@ -6,6 +6,7 @@
 
 #include "key-operation-tracker.h"
 
+#include "ns3/direct-simulator.h"
 #include "ns3/mtp-topic.h"
 #include "ns3/simulator.h"
 
@@ -161,7 +162,7 @@ KeyOperationTracker::AddAttack(const std::string& type,
 void
 KeyOperationTracker::HandleSent(uint32_t device, const SharedBytes& message)
 {
-    m_clock.LeaveDevice(device, message, Simulator::Now());
+    m_clock.LeaveDevice(device, message, GetNow());
 }
 
 void
@@ -213,7 +214,7 @@ KeyOperationTracker::HandleBrokerDelivered(const std::string& clientId,
     {
         return;
     }
-    m_clock.LeaveBroker(device, publish.payload, Simulator::Now());
+    m_clock.LeaveBroker(device, publish.payload, GetNow());
     if (auto* bytes = FindBytes(publish, *heading))
     {
         *bytes += m_wireSize(packetBytes);

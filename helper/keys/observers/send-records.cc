@@ -6,6 +6,7 @@
 
 #include "send-records.h"
 
+#include "ns3/direct-simulator.h"
 #include "ns3/simulator.h"
 
 namespace ns3
@@ -48,7 +49,7 @@ SendRecords::Encrypt(const Key& key, bool ok)
         return;
     }
     auto& row = sending->row;
-    row.crypto = Simulator::Now() - row.start;
+    row.crypto = GetNow() - row.start;
     if (!ok)
     {
         m_events.Add(KeyOwner::Device(row.source).GetName(),
@@ -82,7 +83,7 @@ SendRecords::ReachDevice(const Key& key, uint32_t device, MessageHop hop)
     auto* sending = m_open.Find(key);
     if (sending && sending->awaited.count(device) > 0)
     {
-        sending->awaited[device] = {hop, Simulator::Now()};
+        sending->awaited[device] = {hop, GetNow()};
     }
 }
 
@@ -98,7 +99,7 @@ SendRecords::Try(const Key& key, uint32_t device, bool decrypted)
     sending->failed = sending->failed || (!decrypted && sending->recipients.count(device) > 0);
     if (sending->awaited.empty())
     {
-        sending->row.crypto += Simulator::Now() - arrival.handled;
+        sending->row.crypto += GetNow() - arrival.handled;
         sending->row.hops.push_back(arrival.down);
         const std::string outcome = sending->failed ? "undeliverable" : "ok";
         m_feed.End(m_open.Close(key).row, outcome);

@@ -23,9 +23,7 @@ TopicOperationTracker::TopicOperationTracker(uint32_t devices,
       m_deviceHandlers(MakeDeviceHandlers()),
       m_mtpHandlers({{"MessageReceived", MakeSink(&Self::HandleDeviceReceived, this)},
                      {"MessageTaken", MakeSink(&Self::HandleTaken, this)}}),
-      m_clock(devices),
-      m_inboxes(devices),
-      m_handled(devices),
+      m_clock(0),
       m_registrations(feed),
       m_subscriptions(feed)
 {
@@ -65,14 +63,35 @@ TopicOperationTracker::SetWireSize(WireSize size)
 void
 TopicOperationTracker::Watch(Ptr<MqttBroker> broker)
 {
+    if (!m_hasTopics)
+    {
+        m_brokers.push_back(broker);
+        return;
+    }
     broker->TraceConnectWithoutContext("Received", MakeSink(&Self::HandleBrokerReceived, this));
     broker->TraceConnectWithoutContext("Delivered", MakeSink(&Self::HandleBrokerDelivered, this));
 }
 
 void
+TopicOperationTracker::Begin()
+{
+    if (std::exchange(m_hasTopics, true))
+    {
+        return;
+    }
+    m_clock = MessageClock(m_devices);
+    m_inboxes.resize(m_devices);
+    m_handled.resize(m_devices);
+    for (const auto& broker : std::exchange(m_brokers, {}))
+    {
+        Watch(broker);
+    }
+}
+
+void
 TopicOperationTracker::Watch(Ptr<SscpRegistry> registry)
 {
-    m_hasTopics = true;
+    Begin();
     using Text = const std::string&;
     const auto connect = [&registry](const char* trace, const auto& sink) {
         registry->TraceConnectWithoutContext(trace, sink);
@@ -102,7 +121,7 @@ TopicOperationTracker::Watch(Ptr<SscpRegistry> registry)
 void
 TopicOperationTracker::Watch(Ptr<SscpDevice> device)
 {
-    m_hasTopics = true;
+    Begin();
     m_deviceHandlers.Connect(device);
     m_mtpHandlers.Connect(device->GetMtp());
 }
@@ -126,19 +145,13 @@ TopicOperationTracker::TakeUnfinished()
 
 // Messages under way
 
-std::optional<SscpMessage>
-TopicOperationTracker::Read(const MqttPublish& publish) const
-{
-    return m_hasTopics ? DecodeSscp(publish.payload) : std::nullopt;
-}
-
 void
 TopicOperationTracker::HandleBrokerReceived(const std::string& clientId,
                                             const MqttPublish& publish,
                                             uint32_t packetBytes,
                                             Time arrived)
 {
-    const auto message = Read(publish);
+    const auto message = DecodeSscp(publish.payload);
     const uint32_t device = message ? mtptopic::GetClient(clientId) : 0;
     if (device == 0 || device > m_devices)
     {
@@ -164,7 +177,7 @@ TopicOperationTracker::HandleBrokerDelivered(const std::string& clientId,
                                              const MqttPublish& publish,
                                              uint32_t packetBytes)
 {
-    const auto message = Read(publish);
+    const auto message = DecodeSscp(publish.payload);
     const uint32_t device = message ? mtptopic::GetClient(clientId) : 0;
     if (device == 0 || device > m_devices)
     {

@@ -105,6 +105,7 @@ class TopicOperationTracker
         bool announces{false}; //!< it broadcasts keys
     };
 
+    void Begin(); //!< to follow messages: a run without topics does not pay for it
     TraceHandlers MakeDeviceHandlers(); //!< their traces name the operation, so nothing is decoded
     void HandleBrokerReceived(const std::string& clientId,
                               const MqttPublish& publish,
@@ -116,9 +117,6 @@ class TopicOperationTracker
     void HandleDeviceReceived(uint32_t device, const MqttPublish& publish, Time arrived);
     void HandleTaken(uint32_t device, const MqttPublish& publish);
     void HandleRegistrationStarted(uint32_t device, const std::string& name);
-
-    /// @return what the broker has read or delivered, if it is a message of SSCP.
-    std::optional<SscpMessage> Read(const MqttPublish& publish) const;
     uint64_t* FindBytes(const MqttPublish& publish, const SscpMessage& message);
 
     uint32_t m_devices;
@@ -128,6 +126,7 @@ class TopicOperationTracker
     WireSize m_wireSize{[](uint64_t bytes) { return bytes; }}; //!< of an MQTT packet
     TraceHandlers m_deviceHandlers;
     TraceHandlers m_mtpHandlers;                      //!< of their MtpDevices
+    std::vector<Ptr<MqttBroker>> m_brokers;           //!< that are watched once there are topics
     MessageClock m_clock;                             //!< of SSCP messages
     std::vector<MessageInbox> m_inboxes;              //!< by device - 1
     std::vector<Handled> m_handled;                   //!< by device - 1
