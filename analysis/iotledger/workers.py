@@ -43,13 +43,18 @@ CARRIED = ("IOT_LEDGER_PROFILES", "LD_PRELOAD", "NS_GLOBAL_VALUE")
 # takes ever longer to find room, jemalloc does not. Of ns-3's schedulers, which all keep the same order, the
 # one on a priority queue costs least.
 SCHEDULER = "SchedulerType=ns3::PriorityQueueScheduler"
+HUGE_PAGE = Path("/sys/kernel/mm/transparent_hugepage/hpage_pmd_size")  # [B]
 ALLOCATORS = (f"{glob.escape(sys.prefix)}/lib/libjemalloc.so.2", "/usr/lib/*/libjemalloc.so.2", "/usr/lib*/libjemalloc.so.2")
 
 
 def tuned_environment() -> dict[str, str]:
     """The environment of a process that simulates; what the user has set stays."""
     allocators = [path for pattern in ALLOCATORS for path in glob.glob(pattern)]
-    return {"NS_GLOBAL_VALUE": SCHEDULER, **({"LD_PRELOAD": allocators[0]} if allocators else {}), **os.environ}
+    tuned = {"NS_GLOBAL_VALUE": SCHEDULER, **({"LD_PRELOAD": allocators[0]} if allocators else {})}
+    # Huge pages save page faults. Those of some ARM kernels would waste 512 MB.
+    if allocators and HUGE_PAGE.exists() and int(HUGE_PAGE.read_text(encoding="ascii")) <= 2 << 20:
+        tuned["MALLOC_CONF"] = "thp:always"
+    return {**tuned, **os.environ}
 
 
 def _carried() -> tuple[tuple[str, str], ...]:
