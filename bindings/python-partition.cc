@@ -29,13 +29,13 @@ namespace
 {
 
 /**
- * Delivers the bags of the other partitions, and simulates a window.
+ * Delivers the bags of the other partitions, and simulates a step.
  *
- * @param until [ns] the end of the window @param bags by sender
- * @return whether the run can go on; whether it waits for something here; when the next event or
- *         letter is due [ns]; the bags, by receiver
+ * @param until [ns] the end of the step @param bags by sender
+ * @return whether the run can go on; whether it waits for something here; when the next event is
+ *         due and when the first new letter arrives [ns]; the bags, by receiver
  */
-std::tuple<bool, bool, int64_t, std::vector<py::bytes>>
+std::tuple<bool, bool, int64_t, int64_t, std::vector<py::bytes>>
 AdvanceWindow(PythonRun& run, int64_t until, const std::vector<py::bytes>& bags)
 {
     auto* simulation = run.Use();
@@ -49,13 +49,17 @@ AdvanceWindow(PythonRun& run, int64_t until, const std::vector<py::bytes>& bags)
         mail.Deliver(from, SharedBytes(std::string_view(bags[from])));
     }
     const bool goesOn = simulation->Advance(NanoSeconds(until));
-    const Time due = std::min(SimulatedClock::GetNextTime(), mail.GetFirstArrival());
+    const int64_t arrival = mail.GetFirstArrival().GetNanoSeconds();
     std::vector<py::bytes> posted;
     for (const auto& bag : mail.Collect())
     {
         posted.emplace_back(bag);
     }
-    return {goesOn, !simulation->GetAwaited().empty(), due.GetNanoSeconds(), posted};
+    return {goesOn,
+            !simulation->GetAwaited().empty(),
+            SimulatedClock::GetNextTime().GetNanoSeconds(),
+            arrival,
+            posted};
 }
 
 } // namespace

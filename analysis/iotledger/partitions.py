@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""One run on several cores or machines: its partitions simulate a window each, exchange their letters, and go on.
+"""One run on several cores or machines: its partitions simulate a step each, exchange their letters, and go on.
 
 The scenario decides what the partitions are and how long a window is. So neither the number of cores nor that of
 machines changes a result.
@@ -18,7 +18,8 @@ from typing import Any, Callable, Mapping, NamedTuple
 from . import _core, partition_tables
 from .partition_processes import Processes
 
-_latest = 0  # end of a window [ns]
+_NEVER = 2**63 - 1  # [ns]
+_latest = 0  # end of a step [ns]
 
 
 class Ranks(NamedTuple):
@@ -69,21 +70,29 @@ def run(scenario_file: str, number: int, out: Path, cores: int, ranks: Ranks) ->
 
 
 def _simulate(processes: Processes, count: int, window: int, ranks: Ranks) -> None:
-    """Goes on until no partition waits for anything. Times in which nothing happens are skipped."""
+    """Goes on until no partition waits for anything. Times in which nothing happens are skipped.
+
+    A step is half a window, so its letters are needed only by the step after the next. A core that has nothing left of
+    one step goes on with the next, instead of waiting for the slowest partition.
+    """
     global _latest
-    bags: dict[int, list[bytes]] = {partition: [] for partition in range(count)}  # by receiver and sender
-    until = window
+    half = (window + 1) // 2
+    for until in half, window:
+        processes.order(until, {})
+    earlier = _NEVER  # arrival of the first letter of the step before
     while True:
-        ended = processes.advance(until, bags)
-        _latest = until
+        ended = processes.collect()
         told = ranks.exchange([
             {sender: own._replace(bags=own.bags[rank::ranks.size]) for sender, own in ended.items()}
             for rank in range(ranks.size)])
-        windows = [told[sender % ranks.size][sender] for sender in range(count)]
-        if not all(own.goes_on for own in windows) or not any(own.is_waiting for own in windows):
+        steps = [told[sender % ranks.size][sender] for sender in range(count)]
+        _latest = until
+        if not all(own.goes_on for own in steps) or not any(own.is_waiting for own in steps):
             return
-        bags = {receiver: [own.bags[receiver // ranks.size] for own in windows] for receiver in ended}
-        until = min(own.due for own in windows) + window
+        arrival = min(own.arrival for own in steps)
+        due = min(earlier, arrival, *(own.due for own in steps))  # nothing is posted sooner from now on
+        until, earlier = min(max(until, due) + half, due + window), arrival
+        processes.order(until, {receiver: [own.bags[receiver // ranks.size] for own in steps] for receiver in ended})
 
 
 def _sum_up(partitions: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:

@@ -16,6 +16,7 @@ DescribeMqtt()
 {
     using namespace keytable;
     SectionDescription section{"mqtt", {}};
+    section.canBeCut = true;
     const KeyCondition noProfile{"mqtt.profile", "none"};
     const KeyCondition acknowledged{"mqtt.qos", "0", true};
     const KeyCondition tls{"network.transport", "tls"};

@@ -96,10 +96,10 @@ MqttPart::Install(int64_t stream)
     for (std::size_t number = 0; number < m_mqtt->GetBrokers().size(); ++number)
     {
         const auto& broker = m_mqtt->GetBrokers()[number];
-        if (!broker.environment
-                 .IsHere()) // its streams are left out: all partitions make the same authority
+        if (!broker.environment.IsHere())
         {
-            stream += (number == 0 ? 1 : 2) * CreateObject<Crypto>()->AssignStreams(stream);
+            // Its streams are left out, so that all partitions make the same authority.
+            stream += (number == 0 ? 1 : 2) * Crypto::STREAMS;
             continue;
         }
         stream += broker.environment.crypto->AssignStreams(stream);

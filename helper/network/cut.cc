@@ -7,7 +7,6 @@
 #include "cut.h"
 
 #include "ns3/access-links.h"
-#include "ns3/name-list.h"
 #include "ns3/scenario-point.h"
 #include "ns3/section-description.h"
 
@@ -39,7 +38,7 @@ CheckSeparable(const ScenarioPoint& scenario)
     for (const auto* section : scenario.GetParts().GetAll())
     {
         const auto& name = section->name;
-        if (scenario.FindWritten(name) && !IsAmong(name, {"network", "results", "mqtt", "traffic"}))
+        if (scenario.FindWritten(name) && !section->canBeCut)
         {
             RefuseCut(scenario,
                       name,

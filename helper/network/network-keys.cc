@@ -16,6 +16,7 @@ DescribeNetwork()
 {
     using namespace keytable;
     SectionDescription section{"network", {}};
+    section.canBeCut = true;
     const KeyCondition tls{"network.transport", "tls"};
     const KeyCondition sites{"network.topology.type", "sites"};
     const auto globs = "names or globs of nodes such as broker, device1*, peer1.org1 or orderer*";

@@ -23,6 +23,7 @@ DescribeResults()
 {
     using namespace keytable;
     SectionDescription section{"results", {}};
+    section.canBeCut = true;
     // clang-format off
     section.keys = {
         Attribute("results.interval", "ResourceRecorder", "Interval"),

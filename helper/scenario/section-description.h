@@ -91,6 +91,8 @@ struct SectionDescription
 
     /// Returns further roles, whose names a scenario chooses. May be null.
     std::function<std::vector<NodeRole>(const ScenarioValue& scenario)> findRoles{};
+
+    bool canBeCut{false}; //!< its part keeps nothing that nodes of several partitions share
 };
 
 /// @return all sections, in the order in which they are read and their parts are made.

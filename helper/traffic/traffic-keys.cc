@@ -17,6 +17,7 @@ DescribeTraffic()
 {
     using namespace keytable;
     SectionDescription section{"traffic", {}};
+    section.canBeCut = true;
     // clang-format off
     section.keys = {
         Own("traffic.duration", Form::TIME, "3600s", "How long messages are published.")

@@ -73,9 +73,6 @@ TrafficPart::Install(int64_t stream)
     {
         m_outages.emplace(m_recorder, *m_mqtt, m_network.faults);
     }
-    // Nodes of other partitions leave their streams out, so that all draw what they would in one.
-    int64_t ofCrypto = 0;
-    int64_t ofSchedule = 0;
     if (m_network.partition)
     {
         m_mail.emplace(
@@ -83,15 +80,14 @@ TrafficPart::Install(int64_t stream)
             m_recorder,
             [this] { StartPublishing(); },
             [this] { HandleReceived(); });
-        ofCrypto = CreateObject<Crypto>()->AssignStreams(stream);
-        ofSchedule = CreateObject<ArrivalSchedule>()->AssignStreams(stream);
     }
+    // Nodes of other partitions leave their streams out, so that all draw what they would in one.
     ForEach(m_subscriberEnvironments,
             traffic.subscribers,
             [&](const auto& environment, const auto& group) {
                 if (!environment.IsHere())
                 {
-                    stream += ofCrypto;
+                    stream += Crypto::STREAMS;
                     m_recorder.AddReceiver({environment.name, group.topics, group.qos});
                     return;
                 }
@@ -103,7 +99,7 @@ TrafficPart::Install(int64_t stream)
             [&](const auto& environment, const auto& group) {
                 if (!environment.IsHere())
                 {
-                    stream += ofCrypto + ofSchedule;
+                    stream += Crypto::STREAMS + ArrivalSchedule::STREAMS;
                     AddPublisherElsewhere(environment, group);
                     return;
                 }

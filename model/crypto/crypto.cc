@@ -145,7 +145,7 @@ Crypto::AssignStreams(int64_t stream)
 {
     m_costs.Assign(stream);
     m_bytes.Assign(stream + 1);
-    return 2;
+    return STREAMS;
 }
 
 bool

@@ -65,6 +65,8 @@ class Crypto : public Object
     void SetProfile(std::shared_ptr<const CryptoProfile> profile);
     const CryptoProfile& GetProfile() const;
 
+    static constexpr int64_t STREAMS = 2; //!< that AssignStreams takes
+
     /// Pins the random streams. @return how many were taken.
     int64_t AssignStreams(int64_t stream);
 

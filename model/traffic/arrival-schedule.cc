@@ -86,7 +86,7 @@ int64_t
 ArrivalSchedule::AssignStreams(int64_t stream)
 {
     m_random->SetStream(stream);
-    return 1;
+    return STREAMS;
 }
 
 Time

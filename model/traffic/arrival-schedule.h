@@ -43,6 +43,8 @@ namespace iotledger
 class ArrivalSchedule : public Object
 {
   public:
+    static constexpr int64_t STREAMS = 1; //!< that AssignStreams takes
+
     static TypeId GetTypeId();
 
     ArrivalSchedule();

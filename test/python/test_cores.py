@@ -154,6 +154,15 @@ def test_nodes_that_the_broker_refuses_are_awaited_nowhere(cut):
     assert max(own.resources["time_s"].max() for own in (parted, whole)) < 100
 
 
+def test_a_step_may_have_more_letters_than_a_pipe_holds():
+    crowd = {"traffic.publishers.count": 2000, "traffic.startSpread": "0s", "traffic.duration": "1s",
+             "network.transport": "tls", "mqtt.listenBacklog": 0, "hosts.broker.speed": 100}
+
+    result = il.sweep(scenario_of("sites", crowd), cores=2)
+
+    assert (result.telemetry["outcome"] == "ok").sum() == 2 * 2000
+
+
 def test_the_time_limit_ends_all_partitions():
     result = il.sweep(scenario_of("sites", {"timeLimit": "5s"}), cores=2)
     assert result.resources["time_s"].max() == 5 and 4 < result.telemetry["sent_s"].max() < 5
