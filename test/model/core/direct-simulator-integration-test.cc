@@ -4,8 +4,11 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "scenario-run.h"
+
 #include "ns3/alarm.h"
 #include "ns3/direct-simulator.h"
+#include "ns3/simulated-clock.h"
 
 #include <array>
 #include <gtest/gtest.h>
@@ -143,6 +146,18 @@ TEST(DirectSimulator, ShowsEventsWhatNs3sSimulatorShowsThem)
         EXPECT_GT(expected.size(), 3000U);
         EXPECT_EQ(RandomEvents::Run(seed), expected) << "seed " << seed;
     }
+}
+
+TEST(DirectSimulator, RunsAScenario)
+{
+    static bool isDirect = false;
+    Simulator::Destroy();
+    SimulatedClock::SetWatcher([] { isDirect = IsDirect(); });
+
+    const ScenarioRunFiles run("keyVerification: { devices: 3, rounds: 2 }\n");
+
+    SimulatedClock::SetWatcher(nullptr);
+    EXPECT_TRUE(isDirect);
 }
 
 TEST(DirectSimulator, LeavesASimulatorThatHasEventsAlready)
