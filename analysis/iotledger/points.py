@@ -19,7 +19,8 @@ from typing import Any, Mapping, Sequence
 import yaml
 
 MAX_LABEL = 120  # bytes of a folder name; file systems allow 255
-# CPU time [s] of a run's start, and of each message and transaction by `network.fidelity` (doc/scale.rst).
+# CPU time [s] of a run's start, and of each message and transaction by `network.fidelity`. These are our guesses for a
+# slow machine, above the measured figures of doc/scale.rst.
 START_SECONDS = 0.2
 SECONDS = {"packet": (70e-6, 3e-3), "message": (10e-6, 0.9e-3)}
 

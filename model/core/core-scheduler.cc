@@ -7,7 +7,6 @@
 #include "core-scheduler.h"
 
 #include "ns3/direct-simulator.h"
-#include "ns3/event-impl.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>

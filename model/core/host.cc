@@ -11,7 +11,6 @@
 #include "ns3/core-scheduler.h"
 #include "ns3/direct-simulator.h"
 #include "ns3/double.h"
-#include "ns3/event-impl.h"
 #include "ns3/log.h"
 #include "ns3/prefetch.h"
 #include "ns3/run-queue.h"

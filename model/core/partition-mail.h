@@ -26,8 +26,8 @@ namespace iotledger
  * @ingroup iot-ledger
  * @brief Letters between the partitions of a run, each of which a process of its own simulates.
  *
- * A letter arrives one window after it was posted. So each partition can simulate a whole window
- * without hearing from the others. Then all collect their bags and deliver those of the others.
+ * A letter arrives one window after it was posted. So a partition can simulate up to a window
+ * without hearing from the others. In between it collects its bags and delivers theirs.
  * Letters arrive in the order of time, sender and number, however fast the processes are.
  *
  *     const auto tell = mail.AddKind<uint32_t>([](uint32_t from, uint32_t count, const auto&) {});

@@ -10,7 +10,6 @@
 #include "ns3/mqtt-codec.h"
 #include "ns3/mqtt-connection.h"
 #include "ns3/prefetch.h"
-#include "ns3/simulator.h"
 
 #include <algorithm>
 #include <utility>
@@ -137,7 +136,7 @@ MqttDeliveryQueue::PrefetchNext(const FanOut& fanOut) const
     }
     if (const auto* session = find(1); session && session->connection)
     {
-        constexpr std::size_t CHANNEL = 384; // [B] about those of a FlowChannel
+        constexpr std::size_t CHANNEL = 384; // [B] fetched of any kind; only speed depends on it
         Prefetch(PeekPointer(session->connection->channel), CHANNEL);
     }
 }

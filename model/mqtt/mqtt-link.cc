@@ -9,7 +9,6 @@
 #include "ns3/direct-simulator.h"
 #include "ns3/mqtt-codec.h"
 #include "ns3/prefetch.h"
-#include "ns3/simulator.h"
 
 #include <utility>
 

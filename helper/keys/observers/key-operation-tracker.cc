@@ -8,7 +8,6 @@
 
 #include "ns3/direct-simulator.h"
 #include "ns3/mtp-topic.h"
-#include "ns3/simulator.h"
 
 namespace ns3
 {

@@ -7,7 +7,6 @@
 #include "send-records.h"
 
 #include "ns3/direct-simulator.h"
-#include "ns3/simulator.h"
 
 namespace ns3
 {
