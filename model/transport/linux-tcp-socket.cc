@@ -30,6 +30,8 @@ NS_OBJECT_ENSURE_REGISTERED(LinuxTcpSocket);
 namespace
 {
 
+constexpr int64_t RTO_MAX = 120; //!< [s] Linux, TCP_RTO_MAX; ns-3's is 60 s
+
 /// @return @p header without what it tells of later segments.
 TcpHeader
 WithoutSack(const TcpHeader& header)
@@ -119,9 +121,8 @@ LinuxTcpSocket::UpdateWindow()
 void
 LinuxTcpSocket::AnnounceWindow(SequenceNumber32 next, Time wait)
 {
-    constexpr int64_t LONGEST = 120; // [s] Linux, TCP_RTO_MAX
     if (m_state == ESTABLISHED && m_tcb->m_rxBuffer->NextRxSequence() == next &&
-        wait < Seconds(LONGEST))
+        wait < Seconds(RTO_MAX))
     {
         SendEmptyPacket(TcpHeader::ACK);
         Simulator::Schedule(wait,
@@ -437,8 +438,7 @@ LinuxTcpSocket::ReTxTimeout()
     {
         m_tcb->m_ssThresh = threshold; // already lowered for these losses (Linux, tcp_enter_loss)
     }
-    constexpr int64_t LONGEST = 120; // [s] Linux, TCP_RTO_MAX; ns-3's is 60 s
-    const Time doubled = std::min(timeout + timeout, Seconds(LONGEST));
+    const Time doubled = Double(timeout);
     if (m_rto < doubled && !m_retxEvent.IsExpired())
     {
         m_rto = doubled;
@@ -451,6 +451,12 @@ LinuxTcpSocket::RestartTimer()
 {
     m_retxEvent.Cancel();
     m_retxEvent = Simulator::Schedule(m_rto, &LinuxTcpSocket::ReTxTimeout, this);
+}
+
+Time
+LinuxTcpSocket::Double(Time timeout)
+{
+    return std::min(timeout + timeout, Seconds(RTO_MAX));
 }
 
 Time

@@ -99,6 +99,11 @@ class LinuxTcpSocket : public TcpSocketBase
     void ReceivedAck(Ptr<Packet> packet, const TcpHeader& header) override;
     void ReTxTimeout() override;
 
+    void RestartTimer(); //!< restarts the retransmission timer
+
+    /// @return the retransmission time-out that follows @p timeout
+    static Time Double(Time timeout);
+
   private:
     /// A segment that was sent since the first retransmission and is not acknowledged.
     struct SentSegment
@@ -120,8 +125,6 @@ class LinuxTcpSocket : public TcpSocketBase
     /// them may still come; not positive: it is lost
     Time GetReorderingWait(const TcpHeader& header) const;
     void TakeWaitingAck(); //!< takes the gap for a loss, as the wait for it is over
-
-    void RestartTimer(); //!< restarts the retransmission timer
 
     /// @return whether an acknowledgement that comes now must answer the first sending of the
     /// segment at @p begin, as it follows the retransmission sooner than any round trip took.

@@ -75,8 +75,6 @@ TcpMessageChannel::Open(Ptr<IndexedTcpSocket> socket, std::shared_ptr<const Mess
     m_socket->SetRecvCallback(MakeCallback(&TcpMessageChannel::HandleReadable, this));
     m_socket->SetCloseCallbacks(MakeCallback(&TcpMessageChannel::HandleClosed, this),
                                 MakeCallback(&TcpMessageChannel::HandleBroken, this));
-    m_socket->TraceConnectWithoutContext("State",
-                                         MakeCallback(&TcpMessageChannel::HandleState, this));
 }
 
 void
@@ -254,7 +252,7 @@ TcpMessageChannel::HandleClosed(Ptr<Socket> /* socket */)
         Read(true);
     }
     End(state == TcpSocket::CLOSE_WAIT || state == TcpSocket::LAST_ACK ||
-                state == TcpSocket::TIME_WAIT
+                state == TcpSocket::CLOSING || state == TcpSocket::TIME_WAIT
             ? CloseReason::CLOSED
             : CloseReason::RESET);
 }
@@ -263,17 +261,6 @@ void
 TcpMessageChannel::HandleBroken(Ptr<Socket> /* socket */)
 {
     End(CloseReason::TIMED_OUT);
-}
-
-void
-TcpMessageChannel::HandleState(TcpSocket::TcpStates_t /* from */, TcpSocket::TcpStates_t to)
-{
-    // If this end closed first, ns-3 reports the end only after TIME_WAIT, but the peer has closed
-    // by now. If both close at once and a FIN is lost, ns-3 stays in CLOSING for ever.
-    if ((to == TcpSocket::TIME_WAIT || to == TcpSocket::CLOSING) && m_ended.IsExpired())
-    {
-        m_ended = Simulator::ScheduleNow(&TcpMessageChannel::End, this, CloseReason::CLOSED);
-    }
 }
 
 void
@@ -330,9 +317,6 @@ TcpMessageChannel::Drop()
     m_socket->SetSendCallback(MakeNullCallback<void, Ptr<Socket>, uint32_t>());
     m_socket->SetCloseCallbacks(MakeNullCallback<void, Ptr<Socket>>(),
                                 MakeNullCallback<void, Ptr<Socket>>());
-    m_socket->TraceDisconnectWithoutContext("State",
-                                            MakeCallback(&TcpMessageChannel::HandleState, this));
-    m_ended.Cancel();
     m_socket = nullptr;
     m_waiting.clear();
     m_backlog = 0;
@@ -348,7 +332,7 @@ TcpMessageChannel::End(CloseReason reason)
     auto closed = std::move(m_closed);
     auto socket = m_socket;
     Drop();
-    if (reason == CloseReason::CLOSED && socket->GetState() != TcpSocket::CLOSING)
+    if (reason == CloseReason::CLOSED)
     {
         socket->Close();
     }

@@ -61,7 +61,6 @@ class TcpMessageChannel : public MessageChannel
     void HandleWritable(Ptr<Socket> socket, uint32_t available);
     void HandleClosed(Ptr<Socket> socket);
     void HandleBroken(Ptr<Socket> socket);
-    void HandleState(TcpSocket::TcpStates_t from, TcpSocket::TcpStates_t to);
 
     void Read(bool evenIfPaused); //!< hands over what the socket has
     void Flush();                 //!< moves waiting bytes to the socket while it has room
@@ -79,7 +78,6 @@ class TcpMessageChannel : public MessageChannel
     bool m_isConnected{false};
     bool m_isReading{true};
     bool m_watchesRoom{false};
-    EventId m_ended; //!< reports an orderly end
 };
 
 } // namespace iotledger
