@@ -146,6 +146,13 @@ LinuxTcpSocket::Send(Ptr<Packet> packet, uint32_t flags)
 uint32_t
 LinuxTcpSocket::SendDataPacket(SequenceNumber32 seq, uint32_t maxSize, bool withAck)
 {
+    if (maxSize == 0)
+    {
+        // After a partial acknowledgement, ns-3 chooses new data that the peer has no room for, and
+        // crashes. The first segment is what is missing (RFC 6582, section 3.2).
+        seq = m_txBuffer->HeadSequence();
+        maxSize = m_tcb->m_segmentSize;
+    }
     const bool isNew = seq >= m_tcb->m_highTxMark;
     // A server's socket of ns-3 does not note that its SYN is acknowledged, and so asserts that the
     // first window ends a byte earlier than it does.

@@ -260,7 +260,8 @@ TcpMessageChannel::HandleClosed(Ptr<Socket> /* socket */)
 void
 TcpMessageChannel::HandleBroken(Ptr<Socket> /* socket */)
 {
-    End(CloseReason::TIMED_OUT);
+    // ns-3 also calls this when it resets the connection for a close with unread data.
+    End(m_closing && m_socket->GetRxAvailable() > 0 ? CloseReason::RESET : CloseReason::TIMED_OUT);
 }
 
 void

@@ -10,6 +10,7 @@
 #include "ns3/error-model.h"
 #include "ns3/pointer.h"
 #include "ns3/star-topology.h"
+#include "ns3/uinteger.h"
 
 #include <array>
 #include <random>
@@ -94,9 +95,44 @@ class TcpCloseTest : public SmallNetwork
             Simulator::Schedule(last + MilliSeconds(m_random() % within),
                                 [&end] { end.channel->Close(); });
         }
+        else if (m_pauses)
+        {
+            end.channel->SetReading(false);
+            Simulator::Schedule(MilliSeconds(m_random() % 20000),
+                                [&end] { end.channel->SetReading(true); });
+        }
+    }
+
+    /// Has the client, the server or both close each connection, and checks what the ends see.
+    void CloseAllAndCheck()
+    {
+        for (uint32_t device = 0; device < m_devices.GetN(); ++device)
+        {
+            const uint32_t within = std::array{1U, 150U, 1000U}[device / 3 % 3];
+            for (const uint32_t side : {0U, 1U})
+            {
+                ASSERT_TRUE(m_connections[device][side].channel);
+                Act(m_connections[device][side], within, device % 3 != side);
+            }
+        }
+        Simulator::Stop(Hours(1));
+        Simulator::Run();
+
+        for (uint32_t device = 0; device < m_devices.GetN(); ++device)
+        {
+            const auto& ends = m_connections[device];
+            EXPECT_EQ(ends[0].reasons, std::vector{Reason::CLOSED}) << device;
+            EXPECT_EQ(ends[1].reasons, std::vector{Reason::CLOSED}) << device;
+            if (const uint32_t open = device % 3;
+                open < 2) // an end that is closed by its peer sends no more
+            {
+                EXPECT_EQ(ends[open].received, ends[1 - open].sent) << device;
+            }
+        }
     }
 
     std::vector<Ends> m_connections;
+    bool m_pauses{false}; //!< an end that does not close reads nothing for up to 20 s
     std::mt19937 m_random{1};
 };
 
@@ -112,36 +148,42 @@ INSTANTIATE_TEST_SUITE_P(Links,
 
 TEST_P(TcpLossyCloseTest, BothEndsHearOfTheEndAfterAllThatWasSentBefore)
 {
-    constexpr uint32_t DEVICES = 900;
     if (!std::get<0>(GetParam()))
     {
         UseFlows();
     }
-    BuildStar(DEVICES, std::get<1>(GetParam()));
+    BuildStar(900, std::get<1>(GetParam()));
     ConnectAll();
-    for (uint32_t device = 0; device < DEVICES; ++device)
-    {
-        const uint32_t within = std::array{1U, 150U, 1000U}[device / 3 % 3];
-        for (const uint32_t side : {0U, 1U})
-        {
-            ASSERT_TRUE(m_connections[device][side].channel);
-            Act(m_connections[device][side], within, device % 3 != side);
-        }
-    }
-    Simulator::Stop(Hours(1));
+
+    CloseAllAndCheck();
+}
+
+// Retransmissions meet a window that is full, and FINs one that is closed.
+TEST_F(TcpCloseTest, ReadersMayPauseWithSmallBuffers)
+{
+    m_tcp->SetAttribute("SendBuffer", UintegerValue(4096));
+    m_tcp->SetAttribute("ReceiveBuffer", UintegerValue(4096));
+    BuildStar(3000, 0.1);
+    ConnectAll();
+    m_pauses = true;
+    m_random.seed(2);
+
+    CloseAllAndCheck();
+}
+
+// Linux, tcp_close; RFC 2525, section 2.17.
+TEST_F(TcpCloseTest, ClosingWithUnreadDataResetsBothEnds)
+{
+    BuildStar(1, 0);
+    ConnectAll();
+    auto& ends = m_connections[0];
+    ends[1].channel->SetReading(false);
+    Simulator::ScheduleNow([&] { ends[0].channel->Send(LengthFraming::Make(100, 0)); });
+    Simulator::Schedule(Seconds(1), [&] { ends[1].channel->Close(); });
     Simulator::Run();
 
-    for (uint32_t device = 0; device < DEVICES; ++device)
-    {
-        const auto& ends = m_connections[device];
-        EXPECT_EQ(ends[0].reasons, std::vector{Reason::CLOSED}) << device;
-        EXPECT_EQ(ends[1].reasons, std::vector{Reason::CLOSED}) << device;
-        if (const uint32_t open = device % 3;
-            open < 2) // an end that is closed by its peer sends no more
-        {
-            EXPECT_EQ(ends[open].received, ends[1 - open].sent) << device;
-        }
-    }
+    EXPECT_EQ(ends[0].reasons, std::vector{Reason::RESET});
+    EXPECT_EQ(ends[1].reasons, std::vector{Reason::RESET});
 }
 
 // A FIN is sent again as data is: 15 times (tcp_retries2), after 0.3 s doubled up to 120 s.
