@@ -174,7 +174,7 @@ OrderlyTcpSocket::TakeClosing(Ptr<Packet> packet, const TcpHeader& header)
     }
     if (isFin && !hadEnd)
     {
-        received.SetFinSequence(header.GetSequenceNumber() + size);
+        received.SetFinSequence(header.GetSequenceNumber() + SequenceNumber32(size));
     }
 
     if (AwaitsFinAck() && header.GetAckNumber() > sent)

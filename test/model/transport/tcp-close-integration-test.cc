@@ -20,12 +20,12 @@
 using namespace ns3;
 using namespace ns3::iotledger;
 
-using Reason = MessageChannel::CloseReason;
-
 /// Connections end in order over links that lose packets (RFC 9293, section 3.6).
 class TcpCloseTest : public SmallNetwork
 {
   protected:
+    using Reason = MessageChannel::CloseReason;
+
     /// What one end of a connection has done and seen.
     struct End
     {
@@ -123,8 +123,8 @@ class TcpCloseTest : public SmallNetwork
             const auto& ends = m_connections[device];
             EXPECT_EQ(ends[0].reasons, std::vector{Reason::CLOSED}) << device;
             EXPECT_EQ(ends[1].reasons, std::vector{Reason::CLOSED}) << device;
-            if (const uint32_t open = device % 3;
-                open < 2) // an end that is closed by its peer sends no more
+            // An end that is closed by its peer sends no more.
+            if (const uint32_t open = device % 3; open < 2)
             {
                 EXPECT_EQ(ends[open].received, ends[1 - open].sent) << device;
             }
