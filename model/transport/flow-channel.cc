@@ -24,7 +24,6 @@ namespace
 {
 
 constexpr uint64_t PIECE = 16384; //!< [B] that a program reads at a time, and a record of TLS
-constexpr int64_t LONGEST_TIMEOUT = 120; //!< [s] Linux, TCP_RTO_MAX
 
 } // namespace
 
@@ -280,7 +279,7 @@ FlowChannel::Retransmit(uint32_t attempt, Steps wait)
                             &FlowChannel::Retransmit,
                             Ptr<FlowChannel>(this),
                             attempt + 1,
-                            std::min(wait * 2, Seconds(LONGEST_TIMEOUT).GetTimeStep()));
+                            std::min(wait * 2, Seconds(LinuxTcpSocket::RTO_MAX).GetTimeStep()));
     }
 }
 
@@ -735,7 +734,7 @@ FlowChannel::GetRepaired(const FlowNetwork::Passage& passage, const Flight& flig
             return NEVER;
         }
         repaired += wait;
-        wait = std::min(wait * 2, Seconds(LONGEST_TIMEOUT).GetTimeStep());
+        wait = std::min(wait * 2, Seconds(LinuxTcpSocket::RTO_MAX).GetTimeStep());
     }
     ShrinkWindow();
     return repaired;

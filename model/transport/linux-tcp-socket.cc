@@ -30,8 +30,6 @@ NS_OBJECT_ENSURE_REGISTERED(LinuxTcpSocket);
 namespace
 {
 
-constexpr int64_t RTO_MAX = 120; //!< [s] Linux, TCP_RTO_MAX; ns-3's is 60 s
-
 /// @return @p header without what it tells of later segments.
 TcpHeader
 WithoutSack(const TcpHeader& header)

@@ -47,6 +47,9 @@ class LinuxTcpSocket : public TcpSocketBase
     /// tcp_syn_linear_timeouts).
     static constexpr uint32_t LINEAR_SYNS = 4;
 
+    /// [s] The longest retransmission time-out (Linux, TCP_RTO_MAX); ns-3's is 60 s.
+    static constexpr int64_t RTO_MAX = 120;
+
     /// @return until an unanswered SYN is sent again. @param before how many were sent before it
     static Time GetSynTimeout(uint32_t before);
 

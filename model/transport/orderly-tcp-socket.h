@@ -19,11 +19,11 @@ namespace iotledger
  * @brief A TCP socket that closes in order whichever segments are lost (RFC 9293, sections 3.6 and
  * 3.10.7.4).
  *
- * Once ns-3's socket has sent its FIN, it takes any acknowledgement for that of the FIN, may give
- * the FIN the number of a retransmission, and sends it for ever or never again. A loss then leaves
- * the peer waiting, or cuts the data off. This socket sends its FIN again as it does data, and goes
- * through the states from FIN-WAIT-1 on by itself. It tells its program of the end as soon as the
- * peer's FIN and all before it are there.
+ * Once ns-3's socket has sent its FIN, it may take any acknowledgement for that of the FIN, may
+ * give the FIN the number of a retransmission, and sends it for ever or never again. A loss then
+ * leaves the peer waiting, or cuts the data off. This socket sends its FIN again as it does data,
+ * and goes through the states from FIN-WAIT-1 on by itself. It tells its program of the end as soon
+ * as the peer's FIN and all before it are there.
  */
 class OrderlyTcpSocket : public LinuxTcpSocket
 {
