@@ -90,16 +90,9 @@ MqttClientSession::Begin(const MqttConnect& connect)
     const auto& properties = connect.properties;
     m_version = static_cast<MqttVersion>(connect.protocolLevel);
     m_isClean = connect.cleanStart;
-    m_outlives = m_version == MqttVersion::V5_0
-                     ? properties.GetNumber(Id::SESSION_EXPIRY_INTERVAL, 0) > 0
-                     : !connect.cleanStart;
     m_receiveMaximum = properties.GetNumber(Id::RECEIVE_MAXIMUM, UINT16_MAX);
     m_packetMaximum = properties.GetNumber(Id::MAXIMUM_PACKET_SIZE, UINT32_MAX);
     m_aliasMaximum = properties.GetNumber(Id::TOPIC_ALIAS_MAXIMUM, 0);
-    if (m_isClean)
-    {
-        Forget();
-    }
 }
 
 void
@@ -112,24 +105,26 @@ MqttClientSession::Open(const MqttConnack& connack)
     m_server.receiveMaximum = properties.GetNumber(Id::RECEIVE_MAXIMUM, UINT16_MAX);
     m_server.qos = properties.GetNumber(Id::MAXIMUM_QOS, 2);
     m_server.takesRetained = properties.GetNumber(Id::RETAIN_AVAILABLE, 1) == 1;
-    m_outlives = m_version == MqttVersion::V3_1_1
-                     ? m_outlives
-                     : properties.GetNumber(Id::SESSION_EXPIRY_INTERVAL, m_outlives ? 1 : 0) > 0;
     const uint16_t theirs =
         m_usesAliases ? properties.GetNumber(Id::TOPIC_ALIAS_MAXIMUM, 0) : uint16_t{0};
     if (m_aliasMaximum > 0 || theirs > 0)
     {
         m_aliases = std::make_unique<MqttTopicAliases>(m_aliasMaximum, theirs);
     }
-    if (!connack.sessionPresent)
+    if (!m_open.IsEdited())
     {
-        Forget();
         return;
     }
     auto& open = m_open.Edit();
-    for (const auto& sent : open.sent) // in no order yet
+    if (!connack.sessionPresent)
     {
-        open.again.push_back(sent.first);
+        open.received.clear(); // no PUBREL will come
+    }
+    for (auto& [id, sent] : open.sent) // in no order yet
+    {
+        open.again.push_back(id);
+        // A client that has asked for a new session knows that PUBREL would release nothing.
+        sent.stage = m_isClean && sent.stage == Stage::RELEASED ? Stage::QOS_2 : sent.stage;
     }
     open.again.sort([&open](uint16_t a, uint16_t b) {
         return open.sent.at(a).count < open.sent.at(b).count; // [MQTT-4.6.0-1]
@@ -144,10 +139,6 @@ MqttClientSession::Close()
     auto& open = m_open.Edit();
     open.again.clear();
     m_aliases = nullptr;
-    if (!m_outlives)
-    {
-        Forget();
-    }
     for (auto sent = open.sent.begin(); sent != open.sent.end();) // the order does not matter
     {
         sent->second.isOut = false;
@@ -245,7 +236,54 @@ MqttClientSession::Read(const SharedBytes& bytes, MqttFault& fault)
 bool
 MqttClientSession::Accept(const MqttPublish& publish)
 {
-    return publish.qos < 2 || m_open.Edit().received.insert(publish.packetId).second;
+    return publish.qos < 2 || Hold({publish});
+}
+
+bool
+MqttClientSession::Hold(Unreleased message)
+{
+    const uint16_t id = message.publish.packetId;
+    return m_open.Edit().received.insert_or_assign(id, std::move(message)).second;
+}
+
+std::optional<MqttClientSession::Unreleased>
+MqttClientSession::Release(uint16_t packetId)
+{
+    auto held = m_open.Edit().received.extract(packetId);
+    return held ? std::optional(std::move(held.mapped())) : std::nullopt;
+}
+
+std::vector<MqttClientSession::Unreleased>
+MqttClientSession::TakeUnreleased()
+{
+    std::vector<Unreleased> held;
+    while (!m_open->received.empty())
+    {
+        held.push_back(*Release(m_open->received.begin()->first));
+    }
+    return held;
+}
+
+MqttClientSession
+MqttClientSession::Save() const
+{
+    MqttClientSession saved;
+    saved.m_count = m_count;
+    saved.m_places = m_places;
+    saved.m_ids = m_ids;
+    auto& open = saved.m_open.Edit();
+    open.received = m_open->received;
+    for (const auto& waiting : m_open->messages)
+    {
+        open.messages.push_back({waiting.packet, nullptr, nullptr, waiting.place});
+    }
+    for (const auto& [id, sent] : m_open->sent)
+    {
+        auto publish = sent.publish ? std::make_unique<MqttPublish>(*sent.publish) : nullptr;
+        open.sent.emplace(id, Sent{sent.stage, false, sent.count, 0, std::move(publish), nullptr});
+    }
+    saved.Close();
+    return saved;
 }
 
 SharedBytes
@@ -316,8 +354,7 @@ MqttClientSession::Acknowledge(const MqttPacket& packet)
         const auto sent = m_open.Edit().sent.find(pubrec->packetId);
         if (sent != m_open->sent.end() && sent->second.stage == Stage::QOS_2)
         {
-            sent->second.stage = Stage::RELEASED;
-            sent->second.publish = nullptr; // [MQTT-4.3.3-6]: it must not go again
+            sent->second.stage = Stage::RELEASED; // [MQTT-4.3.3-6]: PUBLISH must not go again
         }
     }
     return nullptr;
@@ -494,7 +531,7 @@ MqttClientSession::NextNumbered(Waiting& waiting)
         return Refuse(waiting, MqttReasonCode::PACKET_TOO_LARGE); // [MQTT-3.2.2-15]
     }
     m_inFlight += publish ? 1 : 0;
-    if (publish && m_outlives)
+    if (publish)
     {
         sent.publish = std::make_unique<MqttPublish>(std::move(*publish));
     }
@@ -555,17 +592,6 @@ MqttClientSession::Finish(uint16_t id, Stage stage, const MqttPacket& answer)
         return nullptr;
     }
     return [answered, answer] { answered(answer); };
-}
-
-void
-MqttClientSession::Forget()
-{
-    m_ids = {};
-    if (m_open.IsEdited())
-    {
-        m_open.Edit().sent.clear();
-        m_open.Edit().received.clear();
-    }
 }
 
 } // namespace iotledger

@@ -34,13 +34,17 @@ namespace iotledger
  * Packets wait here, in order of the calls, until the server has accepted the connection and a
  * packet id is free. Messages of QoS 1 and 2 also wait while as many are under way as this client
  * sends and the server takes; other packets pass them. When a connection ends, unacknowledged
- * messages are kept and sent again on the next one if the server has kept the session; otherwise
- * they are forgotten. Waiting messages of QoS 0 are lost, and TakeLost has them. A SUBSCRIBE or
- * UNSUBSCRIBE without an answer is always forgotten, and the caller has to repeat it. This class
- * has the rules only; the connection, the clock and the CPU time are MqttClient's.
+ * messages are kept and sent again on the next one. Waiting messages of QoS 0 are lost, and
+ * TakeLost has them. A SUBSCRIBE or UNSUBSCRIBE without an answer is always forgotten, and the
+ * caller has to repeat it. A received message of QoS 2 is held until its PUBREL. This class has the
+ * rules only; the connection, the clock and the CPU time are MqttClient's.
+ *
+ * Like Paho and libmosquitto, it sends unacknowledged messages again even in a new session, where
+ * the standard would have them discarded (3.1.2.4; in 5.0 also 3.2.2.1.1).
  *
  * Source: MQTT 5.0 and 3.1.1, sections 2.2.1 (2.3.1 in 3.1.1), 3 and 4; paho.mqtt.python 1.6.1,
- * client.py, publish (what waits, what is refused).
+ * client.py, publish (what waits, what is refused), _messages_reconnect_reset_out, _handle_connack,
+ * _handle_publish and _handle_pubrel; mosquitto 2.0.11, lib/messages_mosq.c, lib/handle_pubrel.c.
  */
 class MqttClientSession
 {
@@ -55,6 +59,13 @@ class MqttClientSession
         SharedBytes bytes; //!< empty: the server does not take such a packet
         Done sent{};       //!< what to call when it has been sent, or refused; may be null
         MqttReasonCode refusal{MqttReasonCode::SUCCESS}; //!< why it must not be sent
+    };
+
+    /// A received message of QoS 2 whose PUBREL has not come.
+    struct Unreleased
+    {
+        MqttPublish publish;
+        uint32_t packetBytes{0}; //!< [B] of its PUBLISH
     };
 
     /// @param publish its packet id is set here
@@ -89,6 +100,20 @@ class MqttClientSession
 
     /// @return whether @p publish is new. The server may repeat one of QoS 2 [MQTT-4.3.3-10].
     bool Accept(const MqttPublish& publish);
+
+    /// Keeps a message of QoS 2 until its PUBREL, in place of any other one with its packet id.
+    /// @return whether there was no other one
+    bool Hold(Unreleased message);
+
+    /// @return the message that a PUBREL of @p packetId releases, if it is held.
+    std::optional<Unreleased> Release(uint16_t packetId);
+
+    /// Gives up all held messages. @return these
+    std::vector<Unreleased> TakeUnreleased();
+
+    /// @return what a program would write to disk: a closed session with the messages of QoS 1 and
+    /// 2 that wait, are unacknowledged or are held, without their callbacks.
+    MqttClientSession Save() const;
 
     /// @return the answer to a PUBLISH, PUBREC or PUBREL (4.3); empty if @p packet needs none.
     SharedBytes Answer(const MqttPacket& packet) const;
@@ -126,7 +151,7 @@ class MqttClientSession
         bool isOut;                           //!< whether it was sent on this connection
         uint32_t count;                       //!< rises in the order of sending
         std::size_t filters;                  //!< in a SUBSCRIBE or UNSUBSCRIBE
-        std::unique_ptr<MqttPublish> publish; //!< to be sent again; null if it never will
+        std::unique_ptr<MqttPublish> publish; //!< to be sent again; null if it is no message
         Answered answered;
     };
 
@@ -136,7 +161,7 @@ class MqttClientSession
         std::list<Waiting> messages;   //!< of QoS 1 and 2 that wait
         std::list<uint16_t> again;     //!< ids of sent ones to be sent again, in order
         std::map<uint16_t, Sent> sent; //!< by packet id
-        std::set<uint16_t> received;   //!< ids of QoS 2 messages before PUBREL
+        std::map<uint16_t, Unreleased> received; //!< by packet id
     };
 
     /// What the server accepts (3.2.2.3).
@@ -159,12 +184,10 @@ class MqttClientSession
     Outgoing Refuse(Waiting& waiting, MqttReasonCode code) const;
     SharedBytes Encode(const MqttPublish& publish);
     Done Finish(uint16_t id, Stage stage, const MqttPacket& answer);
-    void Forget();
 
     MqttVersion m_version{MqttVersion::V3_1_1};
     bool m_isOpen{false};
     bool m_isClean{true};   //!< the last CONNECT asked for a new session
-    bool m_outlives{false}; //!< the session may outlive its connection
     bool m_usesAliases{false};
     uint16_t m_receiveMaximum{UINT16_MAX}; //!< this client's own
     uint16_t m_aliasMaximum{0};

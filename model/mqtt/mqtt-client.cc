@@ -267,6 +267,7 @@ MqttClient::Crash()
     {
         m_transport->ForgetSessions();
     }
+    DiscardUnreleased();
     m_session = {};
     m_connack = {};
     m_hasSession = false;
@@ -289,9 +290,22 @@ MqttClient::Restart()
         return;
     }
     m_state = State::IDLE;
+    if (m_extras && m_extras->saved)
+    {
+        m_session = m_extras->saved->Save(); // a copy: the disk keeps its content
+    }
     if (m_isStarted)
     {
         Launch();
+    }
+}
+
+void
+MqttClient::SaveSession()
+{
+    if (m_state != State::CRASHED)
+    {
+        GetExtras().saved = std::make_unique<MqttClientSession>(m_session.Save());
     }
 }
 
@@ -505,7 +519,7 @@ MqttClient::AddTraces(TypeId tid)
                         MakeTraceSourceAccessor(&MqttClient::m_lostTrace),
                         "ns3::iotledger::MqttClient::LostTracedCallback")
         .AddTraceSource("Received",
-                        "A PUBLISH has been read, its cost paid.",
+                        "A PUBLISH, and at QoS 2 its PUBREL, has been read, its cost paid.",
                         MakeTraceSourceAccessor(&MqttClient::m_receivedTrace),
                         "ns3::iotledger::MqttClient::ReceivedTracedCallback")
         .AddTraceSource("Malformed",
@@ -521,7 +535,11 @@ MqttClient::AddTraces(TypeId tid)
                         "A packet is not sent, since the server does not take it or, at QoS 0, "
                         "there is no connection.",
                         MakeTraceSourceAccessor(&MqttClient::m_droppedTrace),
-                        "ns3::iotledger::MqttClient::DroppedTracedCallback");
+                        "ns3::iotledger::MqttClient::DroppedTracedCallback")
+        .AddTraceSource("Discarded",
+                        "A received message of QoS 2 is given up before its PUBREL.",
+                        MakeTraceSourceAccessor(&MqttClient::m_discardedTrace),
+                        "ns3::iotledger::MqttClient::DiscardedTracedCallback");
 }
 
 MqttConnect
@@ -720,6 +738,10 @@ MqttClient::HandlePacket(const SharedBytes& bytes, Time arrived)
     {
         m_isPinging = false;
     }
+    else if (std::holds_alternative<MqttPubrel>(*packet))
+    {
+        HandlePubrel(*packet, arrived);
+    }
     else
     {
         HandleAnswer(*packet);
@@ -761,6 +783,10 @@ MqttClient::HandleConnack(const MqttConnack& connack)
     m_state = State::CONNECTED;
     m_connectedAt = Simulator::Now();
     m_hasSession = true;
+    if (!connack.sessionPresent)
+    {
+        DiscardUnreleased();
+    }
     m_session.Open(connack);
     if (connack.properties.Has(Id::ASSIGNED_CLIENT_IDENTIFIER)) // 3.2.2.3.7
     {
@@ -782,15 +808,40 @@ void
 MqttClient::HandlePublish(const MqttPacket& packet, uint32_t bytes, Time arrived)
 {
     const auto& publish = std::get<MqttPublish>(packet);
-    const bool isNew = m_session.Accept(publish);
     if (publish.qos > 0)
     {
         m_link.SendPaid(m_session.Answer(packet));
     }
-    if (!isNew)
+    if (publish.qos == 2)
     {
+        m_session.Hold({publish, bytes});
         return;
     }
+    Deliver(publish, bytes, arrived);
+}
+
+void
+MqttClient::HandlePubrel(const MqttPacket& packet, Time arrived)
+{
+    m_link.SendPaid(m_session.Answer(packet));
+    if (const auto held = m_session.Release(std::get<MqttPubrel>(packet).packetId))
+    {
+        Deliver(held->publish, held->packetBytes, arrived);
+    }
+}
+
+void
+MqttClient::DiscardUnreleased()
+{
+    for (const auto& held : m_session.TakeUnreleased())
+    {
+        m_discardedTrace(held.publish);
+    }
+}
+
+void
+MqttClient::Deliver(const MqttPublish& publish, uint32_t bytes, Time arrived)
+{
     m_receivedTrace(publish, bytes, arrived);
     if (m_publishCallback)
     {
@@ -900,6 +951,7 @@ MqttClient::End(MessageChannel::CloseReason reason, bool mayReturn)
     else
     {
         m_state = State::CLOSED;
+        DiscardUnreleased();
         m_session = {};
     }
     DropLost();

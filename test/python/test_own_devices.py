@@ -166,9 +166,9 @@ def test_a_device_hears_of_a_lost_connection_and_is_subscribed_again(fidelity):
     assert list(rows["connected"][::2]) == [0, 1]
 
 
-@pytest.mark.parametrize("lasting, outcome", [(False, "lost"), (True, "ok")])
-def test_a_message_under_way_outlasts_its_connection_only_in_a_lasting_session(lasting, outcome):
-    """MQTT 3.1.1, 4.4: it is sent again when a client reconnects with CleanSession 0."""
+@pytest.mark.parametrize("lasting", [False, True])
+def test_a_message_under_way_outlasts_its_connection(lasting):
+    """paho.mqtt.python 1.6.1, _messages_reconnect_reset_out: it is sent again, also in a clean session."""
     async def meter(node):
         await node.sleep(6)
         node.log((await node.publish("a", qos=1)).outcome)
@@ -177,7 +177,7 @@ def test_a_message_under_way_outlasts_its_connection_only_in_a_lasting_session(l
                      faults=[{"type": "link-down", "node": "meter1", "at": "5s", "until": "60s"}])
     result = il.run(scenario, devices={"meter": {"program": meter, "lastingSession": lasting}})
 
-    assert logged(result) == list(result.publishes["outcome"]) == [outcome]
+    assert logged(result) == list(result.publishes["outcome"]) == ["ok"]
 
 
 def test_a_message_that_nobody_awaits_is_sent_before_the_run_ends():

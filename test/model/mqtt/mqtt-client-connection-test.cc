@@ -448,7 +448,7 @@ TEST_F(MqttClientConnection, PaysForTheHandshakeOfQos2)
     RunUntil(MilliSeconds(20));
 
     const Time pubrec = MilliSeconds(10 + 1 + 1) + MicroSeconds(9) + NanoSeconds(4);
-    EXPECT_EQ(readAt, pubrec - MilliSeconds(1));
+    EXPECT_EQ(readAt, server.times.back() - MilliSeconds(1)); // when PUBREL is answered
     ASSERT_EQ(server.times.size(), 3u);
     EXPECT_EQ(server.times[1], pubrec);
     EXPECT_EQ(server.times[2], pubrec + MilliSeconds(2) + MicroSeconds(4) + NanoSeconds(4));

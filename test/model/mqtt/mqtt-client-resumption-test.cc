@@ -128,35 +128,77 @@ TEST(MqttClientSession, SendsAgainNoMoreAtOnceThanTheReceiveMaximum)
     EXPECT_EQ(NextHex(session), Hex("3a 07 0001't' 0002 00 'b'"));
 }
 
-// 3.2.2.1.1: no session present, so the client forgets its part of it.
-TEST(MqttClientSession, ForgetsWhatTheServerHasForgotten)
+// paho.mqtt.python 1.6.1, _handle_connack: Session Present decides nothing about what is sent.
+TEST(MqttClientSession, SendsAgainWhatTheServerHasForgotten)
 {
     MqttClientSession session;
     session.Begin(MakeConnect(V3, false));
     session.Open(MakeConnack(false));
     session.Publish({"t", SharedBytes(), 1}, nullptr);
+    session.Publish({"t", SharedBytes(), 2}, nullptr);
     EXPECT_TRUE(session.Next());
+    EXPECT_TRUE(session.Next());
+    HandlePacket(session, "50 02 0002");
     EXPECT_TRUE(session.Accept({"t", SharedBytes(), 2, false, false, 7}));
     session.Close();
-    EXPECT_EQ(session.GetInFlight(), 1u);
     session.Begin(MakeConnect(V3, false));
     session.Open(MakeConnack(false));
 
-    EXPECT_FALSE(session.Next());
-    EXPECT_EQ(session.GetInFlight(), 0u);
-    EXPECT_TRUE(session.Accept({"t", SharedBytes(), 2, false, false, 7}));
+    EXPECT_EQ(NextHex(session), Hex("3a 05 0001't' 0001"));
+    EXPECT_EQ(NextHex(session), Hex("62 02 0002"));
+    EXPECT_FALSE(session.Release(7));
 }
 
-// 3.1.2.4, 3.1.2.11.2: such a session ends with its connection.
-TEST(MqttClientSession, ForgetsASessionThatDoesNotOutliveItsConnection)
+// paho.mqtt.python 1.6.1, _messages_reconnect_reset_out: QoS 2 begins again with its PUBLISH.
+TEST(MqttClientSession, SendsAgainInACleanSession)
 {
-    for (const auto version : {V3, V5})
+    MqttClientSession session;
+    OpenSession(session, V3);
+    session.Publish({"t", SharedBytes(), 2}, nullptr);
+    EXPECT_TRUE(session.Next());
+    HandlePacket(session, "50 02 0001");
+    session.Close();
+    OpenSession(session, V3);
+
+    EXPECT_EQ(NextHex(session), Hex("3c 05 0001't' 0001"));
+}
+
+// paho.mqtt.python 1.6.1, _handle_publish: the later message of a packet id takes the place.
+TEST(MqttClientSession, ReleasesTheLastMessageOfAPacketIdOnce)
+{
+    MqttClientSession session;
+    EXPECT_TRUE(session.Hold({{"old", SharedBytes(), 2, false, false, 7}}));
+    EXPECT_FALSE(session.Hold({{"new", SharedBytes(), 2, false, false, 7}}));
+
+    EXPECT_EQ(session.Release(7).value().publish.topic, "new");
+    EXPECT_FALSE(session.Release(7));
+}
+
+// mosquitto 2.0.11, src/persist_write.c: messages in flight and queued, in both directions.
+TEST(MqttClientSession, SavesItsMessagesWithTheirStates)
+{
+    MqttClientSession session;
+    session.SetSendMaximum(2);
+    session.Begin(MakeConnect(V3, false));
+    session.Open(MakeConnack(false));
+    session.Subscribe({0, {{"f", 0}}}, nullptr);
+    for (const uint8_t qos : {1, 2, 1})
     {
-        MqttClientSession session;
-        OpenSession(session, version);
-        session.Publish({"t", SharedBytes(), 1}, nullptr);
-        EXPECT_TRUE(session.Next());
-        session.Close();
-        EXPECT_EQ(session.GetInFlight(), 0u);
+        session.Publish({"t", SharedBytes(), qos}, nullptr);
     }
+    while (session.Next())
+    {
+    }
+    HandlePacket(session, "50 02 0003");
+    session.Hold({{"in", SharedBytes(), 2, false, false, 7}});
+
+    auto saved = session.Save();
+    saved.Begin(MakeConnect(V3, false));
+    saved.Open(MakeConnack(true));
+
+    EXPECT_EQ(NextHex(saved), Hex("3a 05 0001't' 0002"));
+    EXPECT_EQ(NextHex(saved), Hex("62 02 0003"));
+    EXPECT_EQ(NextHex(saved), Hex("32 05 0001't' 0004"));
+    EXPECT_EQ(saved.GetInFlight(), 3u);
+    EXPECT_TRUE(saved.Release(7));
 }
