@@ -101,7 +101,11 @@ MqttBridge::GetTypeId()
             .AddTraceSource("Dropped",
                             "A message that should go out does not.",
                             MakeTraceSourceAccessor(&MqttBridge::m_droppedTrace),
-                            "ns3::iotledger::MqttBridge::DroppedTracedCallback");
+                            "ns3::iotledger::MqttBridge::DroppedTracedCallback")
+            .AddTraceSource("Discarded",
+                            "The same as Dropped, with the message and the reason.",
+                            MakeTraceSourceAccessor(&MqttBridge::m_discardedTrace),
+                            "ns3::iotledger::MqttBridge::DiscardedTracedCallback");
     return tid;
 }
 
@@ -202,6 +206,7 @@ MqttBridge::StartApplication()
     m_client->SetCallbacks([this] { Subscribe(); },
                            [this](const MqttPublish& publish, Time) { Import(publish); },
                            nullptr);
+    m_broker->TraceConnectWithoutContext("Saved", MakeCallback(&MqttClient::SaveSession, m_client));
     GetNode()->AddApplication(m_client);
 }
 
@@ -250,9 +255,13 @@ MqttBridge::Export(std::size_t index, const MqttPublish& publish)
     }
     const uint8_t qos = std::min(publish.qos, topic.qos);
     const bool isFull = m_maximumQueued > 0 && m_client->GetWaiting() >= m_maximumQueued;
-    if (isFull || (qos == 0 && !m_client->IsConnected()))
+    const bool isCutOff = qos == 0 && !m_client->IsConnected();
+    if (isFull || isCutOff)
     {
         m_droppedTrace(publish.topic);
+        m_discardedTrace(publish,
+                         isCutOff ? MqttReasonCode::SERVER_UNAVAILABLE
+                                  : MqttReasonCode::QUOTA_EXCEEDED);
         return;
     }
     MqttPublish copy{std::move(*remote), publish.payload, qos, publish.retain};

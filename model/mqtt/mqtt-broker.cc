@@ -277,7 +277,11 @@ MqttBroker::GetTypeId()
             .AddTraceSource("Malformed",
                             "A client broke the standard; its connection is ended.",
                             MakeTraceSourceAccessor(&MqttBroker::m_malformedTrace),
-                            "ns3::iotledger::MqttBroker::MalformedTracedCallback");
+                            "ns3::iotledger::MqttBroker::MalformedTracedCallback")
+            .AddTraceSource("Saved",
+                            "A broker with Persistence has written its state to disk.",
+                            MakeTraceSourceAccessor(&MqttBroker::m_savedTrace),
+                            "ns3::iotledger::MqttBroker::SavedTracedCallback");
     return tid;
 }
 
@@ -547,6 +551,7 @@ MqttBroker::PlanSave()
         // Measured: mosquitto 2.0.11 with an autosave_interval of 3 saves every 4 s.
         m_saveEvent = Simulator::Schedule(m_autosaveInterval + Seconds(1), [this] {
             m_database.Save(m_sessions, m_dispatcher.GetRouter());
+            m_savedTrace();
             PlanSave();
         });
     }
@@ -776,6 +781,7 @@ MqttBroker::Handle(MqttConnection& from, MqttConnect& connect)
     from.reader.Open(static_cast<MqttVersion>(connect.protocolLevel));
     using Id = MqttPropertyId;
     from.maxPacketSize = connect.properties.GetNumber(Id::MAXIMUM_PACKET_SIZE, UINT32_MAX);
+    from.isBridge = connect.isBridge;
     TakeOver(connect);
     bool isPresent = false;
     MqttSession& session = m_sessions.Open(connect, m_limits, isPresent);
@@ -857,6 +863,7 @@ MqttBroker::Handle(MqttConnection& from, MqttPubrel& pubrel)
     }
     const MqttMessagePtr message = std::move(held->second);
     incoming.erase(held);
+    from.unreleased -= from.unreleased > 0 ? 1 : 0;
     TakePublish(from, message, MqttPubcomp{pubrel.packetId});
 }
 
@@ -878,8 +885,13 @@ MqttBroker::Handle(MqttConnection& from, MqttSubscribe& subscribe)
         subscribe.properties.GetNumber(MqttPropertyId::SUBSCRIPTION_IDENTIFIER, 0);
     MqttSuback suback{subscribe.packetId, {}, {}};
     std::vector<bool> isNew;
-    for (const auto& subscription : subscribe.subscriptions)
+    for (auto& subscription : subscribe.subscriptions)
     {
+        if (from.isBridge)
+        {
+            subscription.noLocal = !IsMarkedAsShared(subscription.filter); // [MQTT-3.8.3-4]
+            subscription.retainAsPublished = true;
+        }
         if (MqttSysTopics::IsAbout(subscription.filter) && m_sysEvent.IsExpired())
         {
             PublishSysTopics(); // they are not updated while nobody subscribes
@@ -962,7 +974,8 @@ MqttBroker::TakeExactlyOnce(MqttConnection& from, MqttPublish& publish) // 4.3.3
     auto reason = MqttReasonCode::SUCCESS;
     if (incoming.count(packetId) == 0) // else the client has sent it again
     {
-        if (from.IsV5() && incoming.size() >= m_limits.receiveMaximum)
+        // The quota is the connection's (4.9): after a crash, older messages never get a PUBREL.
+        if (from.IsV5() && from.unreleased >= m_limits.receiveMaximum)
         {
             HandleFault(from,
                         {MqttReasonCode::RECEIVE_MAXIMUM_EXCEEDED,
@@ -972,6 +985,7 @@ MqttBroker::TakeExactlyOnce(MqttConnection& from, MqttPublish& publish) // 4.3.3
         if (MayWrite(*from.session, publish.topic))
         {
             incoming.emplace(packetId, MakeMessage(std::move(publish)));
+            ++from.unreleased;
         }
         else
         {

@@ -73,6 +73,9 @@ struct MqttConnection
     SilenceTimer keepAlive;
     bool hasPeer{true};   //!< the channel has not reported its end
     bool hasEnded{false}; //!< the server is done with it
+    bool isBridge{false}; //!< as its CONNECT said
+    /// Messages of QoS 2 that came on this connection and wait for their PUBREL.
+    uint16_t unreleased{0};
 
     bool IsV5() const
     {

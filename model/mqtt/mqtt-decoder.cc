@@ -70,7 +70,9 @@ DecodeConnect(MqttBodyReader& body)
     body.RequireIfRead(name == "MQTT" || name == "MQIsdp",
                        "the protocol name is not MQTT [MQTT-3.1.2-1]",
                        MqttReasonCode::UNSUPPORTED_PROTOCOL_VERSION);
-    packet.protocolLevel = body.U8();
+    const uint8_t level = body.U8();
+    packet.isBridge = level == 0x83 || level == 0x84; // mosquitto 2.0.11, src/handle_connect.c
+    packet.protocolLevel = packet.isBridge ? level & 0x7f : level;
     if (name ==
         "MQIsdp") // MQTT V3.1 Protocol Specification, 3.1: this name goes with level 3 alone
     {

@@ -139,7 +139,7 @@ WriteBody(Out& out, const MqttConnect& packet, bool /* isV5 */)
 {
     const bool isV5 = packet.protocolLevel == static_cast<uint8_t>(MqttVersion::V5_0);
     WriteString(out, packet.isVersion31 ? "MQIsdp" : PROTOCOL_NAME);
-    out.U8(packet.isVersion31 ? 3 : packet.protocolLevel);
+    out.U8((packet.isVersion31 ? 3 : packet.protocolLevel) | (packet.isBridge ? 0x80 : 0));
     out.U8(GetConnectFlags(packet, isV5)).U16(packet.keepAlive);
     if (isV5)
     {

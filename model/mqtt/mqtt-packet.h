@@ -63,6 +63,8 @@ struct MqttConnect
     std::optional<SharedBytes> password;
     MqttProperties properties{}; //!< [v5]
     bool isVersion31{false};     //!< it is of MQTT 3.1, which is read as 3.1.1: protocolLevel is 4
+    /// The top bit of the level is set: how mosquitto marks a bridge before 5.0 (try_private).
+    bool isBridge{false};
 };
 
 /// 3.2: the answer to CONNECT. @ingroup iot-ledger

@@ -13,6 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
+import served as raw
 from served import EXAMPLES, NODE, Client, Served, both_fidelities, command, free_port, needs_node, rows_of
 
 paho = pytest.importorskip("paho.mqtt.client")
@@ -134,6 +135,30 @@ def test_example_sensor_gets_its_readings_through_the_outage(tmp_path):
             said = sensor.stdout.read()
 
     assert "connection lost" in said and "reading 1 acknowledged after" in said
+
+
+@pytest.mark.parametrize("version", ["mqttv31", "mqttv311", "mqttv50"])
+def test_real_mosquitto_bridges_to_the_simulated_broker(tmp_path, version):
+    port = free_port()
+    with Served(tmp_path, "name: middle\n", "--mqtt", 0) as served:
+        middle = Client(served.port, "middle").subscribe("b/#")
+        (tmp_path / "edge.conf").write_text(
+            f"listener {port} 127.0.0.1\nallow_anonymous true\nlog_type all\nconnection edge\n"
+            f"address 127.0.0.1:{served.port}\nbridge_protocol_version {version}\ntopic b/# both 0\n")
+        with subprocess.Popen(["mosquitto", "-c", tmp_path / "edge.conf"], stderr=subprocess.PIPE, text=True) as broker:
+            try:
+                assert any("Received SUBACK" in line for line in broker.stderr)
+                edge = Client(port, "local").subscribe("b/#")
+                edge.send(raw.publish("b/up", b"u"))
+                assert middle.read()[1] == b"\0\4b/upu"
+                middle.send(raw.publish("b/down", b"d", retain=True))
+                assert [edge.read()[1], edge.read()[1]] == [b"\0\4b/upu", b"\0\6b/downd"]  # no echo between them
+                assert Client(port, "late").subscribe("b/down").read() == (0x31, b"\0\6b/downd")
+            finally:
+                broker.kill()
+        served.stop()
+
+    assert "refused" not in [row["event"] for row in served.table("events")]
 
 
 @both_fidelities

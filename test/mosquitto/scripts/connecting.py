@@ -52,6 +52,21 @@ def connect_mqtt_3_1(s: Script) -> None:
     s.client("c").connect("dev", name="MQTT", level=3)
 
 
+@script(V3)
+def connect_bridge(s: Script) -> None:
+    """The top bit of the level marks a bridge: it gets no own message back, and RETAIN as published."""
+    a = s.joined("a")
+    for name, level in (("MQTT", 0x84), ("MQIsdp", 0x83)):
+        bridge = s.client(name.lower())
+        bridge.connect(name, name=name, level=level)
+        bridge.subscribe(1, (f"{name}/#", 0))
+        bridge.publish(f"{name}/up", "u")
+        a.publish(f"{name}/down", "d", retain=True)
+        bridge.disconnect()
+    s.client("b").connect("dev", name="MQTT", level=0x83)
+    s.client("c").connect("dev", name="MQIsdp", level=0x84)
+
+
 @script(V3, V5)
 def connect_reserved_flag(s: Script) -> None:
     """The reserved bit of the connect flags must be 0 [MQTT-3.1.2-3]."""
