@@ -21,6 +21,7 @@ from .tables import Tables, by_quantity, points_in
 from .text import human, print_table
 
 BROKER = r"broker\d*"
+FIRST_BROKER = "broker"  # the bridges of the others are its clients, and it is nobody's
 FAULTS = {"crash": 1, "link-down": 1, "restart": -1, "link-down-ended": -1}  # what each adds to those under way
 LOST, RESTORED = "connection-lost", "connection-restored"  # their details begin with the other end
 OVERFLOW = "backlog-overflow"  # its detail begins with a count
@@ -63,7 +64,7 @@ def _outages(faults: pd.DataFrame) -> list[tuple[float, float]]:
 def _gaps(events: pd.DataFrame, broker: str) -> pd.DataFrame:
     """When each client `lost` its connection to a broker, and when it was `restored`, in order of time."""
     rows = events[events["event"].isin((LOST, RESTORED))].astype({"node": str, "detail": str})
-    rows = rows[rows["detail"].str.match(f"{broker}(:|$)") & ~rows["node"].str.fullmatch(BROKER)]
+    rows = rows[rows["detail"].str.match(f"{broker}(:|$)") & (rows["node"] != FIRST_BROKER)]
     gaps = pd.DataFrame({"node": rows["node"], "lost": rows["time_s"],
                          "restored": rows.groupby("node")["time_s"].shift(-1)})
     return gaps[rows["event"] == LOST]

@@ -45,6 +45,19 @@ BrokerEvents::Watch(Ptr<ListenBacklog> backlog)
 }
 
 void
+BrokerEvents::Watch(Ptr<MqttBridge> bridge, const std::string& remote)
+{
+    const auto handle = [this, remote](const MqttPublish& publish, MqttReasonCode why) {
+        if (why == MqttReasonCode::QUOTA_EXCEEDED)
+        {
+            HandleDropped(remote, publish);
+        }
+    };
+    bridge->TraceConnectWithoutContext("Discarded",
+                                       MakeSink<const MqttPublish&, MqttReasonCode>(handle));
+}
+
+void
 BrokerEvents::HandleMalformed(const std::string& clientId, const std::string& reason)
 {
     m_events.Add(m_node, "malformed", DescribeClient(clientId) + ": " + reason);

@@ -9,6 +9,7 @@
 
 #include "ns3/event-log.h"
 #include "ns3/listen-backlog.h"
+#include "ns3/mqtt-bridge.h"
 #include "ns3/mqtt-broker.h"
 
 #include <cstdint>
@@ -36,6 +37,9 @@ class BrokerEvents
     BrokerEvents(EventLog& events, Ptr<MqttBroker> broker, std::string node);
 
     void Watch(Ptr<ListenBacklog> backlog); //!< the broker's; its overflows have one row at the end
+
+    /// Also reports the messages for which the queue of the bridge to @p remote has no room.
+    void Watch(Ptr<MqttBridge> bridge, const std::string& remote);
 
     void Finish(); //!< writes the rows for all other messages, and for overflows
 

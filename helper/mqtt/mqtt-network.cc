@@ -287,6 +287,9 @@ MqttNetwork::Bridge(const Broker& broker) const
     auto bridge = CreateObject<MqttBridge>();
     bridge->SetBroker(broker.program);
     bridge->AddTopic({"#", MqttBridgeTopic::Direction::BOTH, HIGHEST_QOS, "", ""});
+    UintegerValue queued; // in mosquitto one limit holds for clients and bridges
+    broker.program->GetAttribute("MaxQueuedMessages", queued);
+    bridge->SetAttribute("MaximumQueued", queued);
     bridge->SetAttribute("LocalName", StringValue(environment.name));
     bridge->SetAttribute("RemoteName", StringValue(BROKER));
     SetUp(bridge->GetClient(), environment, environment.name);

@@ -199,6 +199,12 @@ MqttPart::Watch(std::size_t number)
         m_events.back()->Watch(broker.backlog);
     }
     m_network.connections.Watch(broker.program, environment.name);
+    if (broker.toFirst)
+    {
+        const auto& first = m_mqtt->GetBrokerEnvironment().name;
+        m_network.connections.Watch(broker.toFirst, environment.name, first);
+        m_events.back()->Watch(broker.toFirst, first);
+    }
     auto source = ResourceRecorder::Source::Of(environment.node,
                                                environment.name,
                                                "broker",

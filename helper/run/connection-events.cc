@@ -8,6 +8,7 @@
 
 #include "ns3/connection-traces.h"
 #include "ns3/counted.h"
+#include "ns3/mqtt-bridge.h"
 #include "ns3/mqtt-broker.h"
 #include "ns3/mqtt-client.h"
 #include "ns3/trace-handlers.h"
@@ -63,15 +64,33 @@ TraceHandlers
 ConnectionEvents::MakeHandlers(Text name, Text server)
 {
     return {{{"Lost", MakeSink<Text, Text>([this, name, server](Text clientId, Text why) {
-                  HandleLost(name.empty() ? clientId : name, server, why);
+                  HandleLost(m_accounts, name.empty() ? clientId : name, server, why);
               })},
              {"Connected", MakeSink<Text>([this, name, server](Text clientId) {
-                  HandleMade(name.empty() ? clientId : name, server);
+                  HandleMade(m_accounts, name.empty() ? clientId : name, server);
               })},
              {"Dropped", MakeSink<Text, MqttReasonCode>([this, name](Text clientId, auto why) {
                   const bool isLost = why == MqttReasonCode::SERVER_UNAVAILABLE;
                   m_accounts[name.empty() ? clientId : name].dropped += isLost ? 1 : 0;
               })}}};
+}
+
+void
+ConnectionEvents::Watch(Ptr<MqttBridge> bridge, const std::string& node, const std::string& server)
+{
+    const TraceHandlers handlers({
+        {"Lost", MakeSink<Text, Text>([this, node, server](Text, Text why) {
+             HandleLost(m_bridges, node, server, why);
+         })},
+        {"Connected",
+         MakeSink<Text>([this, node, server](Text) { HandleMade(m_bridges, node, server); })},
+    });
+    handlers.Connect(bridge->GetClient());
+    bridge->TraceConnectWithoutContext(
+        "Discarded",
+        MakeSink<const MqttPublish&, MqttReasonCode>([this, node](const MqttPublish&, auto why) {
+            m_bridges[node].dropped += why == MqttReasonCode::SERVER_UNAVAILABLE ? 1 : 0;
+        }));
 }
 
 void
@@ -83,11 +102,11 @@ ConnectionEvents::Watch(Ptr<MqttBroker> broker, const std::string& node)
             const auto why = Describe(end);
             if (!why.empty())
             {
-                HandleLost(node, clientId, why);
+                HandleLost(m_accounts, node, clientId, why);
             }
         }));
     broker->TraceConnectWithoutContext("Connected", MakeSink<Text>([this, node](Text clientId) {
-                                           HandleMade(node, clientId);
+                                           HandleMade(m_accounts, node, clientId);
                                        }));
 }
 
@@ -97,10 +116,10 @@ ConnectionEvents::Watch(Ptr<Node> node, const std::string& name)
     auto traces = CreateObject<ConnectionTraces>();
     traces->TraceConnectWithoutContext("Lost",
                                        MakeSink<Text, Text>([this, name](Text remote, Text why) {
-                                           HandleLost(name, remote, why);
+                                           HandleLost(m_accounts, name, remote, why);
                                        }));
     traces->TraceConnectWithoutContext("Made", MakeSink<Text>([this, name](Text remote) {
-                                           HandleMade(name, remote);
+                                           HandleMade(m_accounts, name, remote);
                                        }));
     node->AggregateObject(traces);
 }
@@ -108,7 +127,14 @@ ConnectionEvents::Watch(Ptr<Node> node, const std::string& name)
 void
 ConnectionEvents::Finish()
 {
-    for (auto& [node, account] : m_accounts)
+    Finish(m_accounts);
+    Finish(m_bridges);
+}
+
+void
+ConnectionEvents::Finish(Accounts& accounts)
+{
+    for (auto& [node, account] : accounts)
     {
         RecordDropped(node, account);
         if (account.losses > MOST_TOLD)
@@ -122,9 +148,9 @@ ConnectionEvents::Finish()
 }
 
 void
-ConnectionEvents::HandleLost(Text node, Text remote, Text why)
+ConnectionEvents::HandleLost(Accounts& accounts, Text node, Text remote, Text why)
 {
-    auto& account = m_accounts[node];
+    auto& account = accounts[node];
     const bool isTold = account.losses < MOST_TOLD;
     if (!account.lost.emplace(remote, isTold).second)
     {
@@ -139,10 +165,10 @@ ConnectionEvents::HandleLost(Text node, Text remote, Text why)
 }
 
 void
-ConnectionEvents::HandleMade(Text node, Text remote)
+ConnectionEvents::HandleMade(Accounts& accounts, Text node, Text remote)
 {
-    const auto account = m_accounts.find(node);
-    if (account == m_accounts.end())
+    const auto account = accounts.find(node);
+    if (account == accounts.end())
     {
         return; // it has lost none
     }

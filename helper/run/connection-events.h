@@ -21,6 +21,7 @@ namespace ns3
 namespace iotledger
 {
 
+class MqttBridge;
 class MqttBroker;
 class MqttClient;
 
@@ -29,6 +30,7 @@ class MqttClient;
  * @brief Writes to events.csv which connections were lost and why, and which were restored.
  *
  * A node has a row for each of its first MOST_TOLD losses, and one at the end for all others.
+ * A broker's bridge counts separately from the broker's clients.
  * Failed attempts to reconnect have none. What a client has dropped meanwhile, as there was no
  * connection, is told when it has one again, or at the end. The class only observes, and must
  * outlive the run.
@@ -41,6 +43,7 @@ class ConnectionEvents
     explicit ConnectionEvents(EventLog& events);
 
     void Watch(Ptr<MqttClient> client, const std::string& node, const std::string& server);
+    void Watch(Ptr<MqttBridge> bridge, const std::string& node, const std::string& server);
     void Watch(Ptr<MqttBroker> broker, const std::string& node);
     void Watch(Ptr<Node> node, const std::string& name); //!< gRPC connections that it opens
 
@@ -56,13 +59,20 @@ class ConnectionEvents
         std::string last; //!< text of the latest loss
     };
 
+    using Accounts = std::map<std::string, Account>; //!< by node
+
     TraceHandlers MakeHandlers(const std::string& name, const std::string& server);
-    void HandleLost(const std::string& node, const std::string& remote, const std::string& why);
-    void HandleMade(const std::string& node, const std::string& remote);
+    void HandleLost(Accounts& accounts,
+                    const std::string& node,
+                    const std::string& remote,
+                    const std::string& why);
+    void HandleMade(Accounts& accounts, const std::string& node, const std::string& remote);
+    void Finish(Accounts& accounts);
     void RecordDropped(const std::string& node, Account& account);
 
     EventLog& m_events;
-    std::map<std::string, Account> m_accounts;                              //!< by node
+    Accounts m_accounts;
+    Accounts m_bridges;
     std::map<std::pair<std::string, std::string>, TraceHandlers> m_clients; //!< by name and server
 };
 

@@ -77,6 +77,18 @@ TelemetryOutages::WatchSubscriber(const MqttNetwork::Environment& environment, s
 }
 
 void
+TelemetryOutages::WatchUnreleased(Text subscriber, const Ptr<MqttClient>& client)
+{
+    const auto handle = [this, place = FindPlace(subscriber)](const MqttPublish& publish) {
+        if (place->Suffers(Fault::CRASH))
+        {
+            HandleDelivery(place->name, publish, SUBSCRIBER.crashed);
+        }
+    };
+    client->TraceConnectWithoutContext("Discarded", MakeSink<const MqttPublish&>(handle));
+}
+
+void
 TelemetryOutages::WatchPublisher(const MqttNetwork::Environment& environment,
                                  const Ptr<TelemetryPublisher>& publisher,
                                  const Ptr<MqttClient>& client)
@@ -108,7 +120,7 @@ TelemetryOutages::HandleFault(const NodeFault& happened, bool begins)
     });
     if (open == outages.end())
     {
-        outages.push_back({fault, Simulator::Now(), Time::Max()});
+        outages.push_back({fault, Simulator::Now(), Time::Max(), 1, place->saved});
         place->up.isReady = place->up.isReady && fault != Fault::CRASH;
     }
     else if (begins)
@@ -212,6 +224,7 @@ TelemetryOutages::WatchBroker(uint32_t number, const MqttNetwork::Broker& broker
         {"Dropped", MakeSink<Text, Publish>([this](Text clientId, Publish publish) {
              HandleDelivery(clientId, publish, BROKER_DROPS);
          })},
+        {"Saved", MakeSink<>([this, number] { m_places[number].saved = Simulator::Now(); })},
     });
     handlers.Connect(broker.program);
     if (broker.toFirst)
@@ -220,6 +233,14 @@ TelemetryOutages::WatchBroker(uint32_t number, const MqttNetwork::Broker& broker
         broker.toFirst->TraceConnectWithoutContext(
             "Imported",
             MakeSink<Publish>([this, number](Publish publish) { HandleArrival(number, publish); }));
+        broker.toFirst->TraceConnectWithoutContext(
+            "Discarded",
+            MakeSink<Publish, MqttReasonCode>([this, number](Publish publish, MqttReasonCode why) {
+                if (why == MqttReasonCode::QUOTA_EXCEEDED)
+                {
+                    HandleOverflow(m_places[number].up, publish);
+                }
+            }));
     }
 }
 
@@ -287,6 +308,25 @@ TelemetryOutages::HandleArrival(uint32_t broker, const MqttPublish& publish)
     }
 }
 
+void
+TelemetryOutages::HandleOverflow(const Hop& bridge, const MqttPublish& publish)
+{
+    const auto id = Identify(publish);
+    if (!id)
+    {
+        return;
+    }
+    const auto& sender = m_recorder.GetSenders()[id->publisher];
+    for (const std::size_t receiver : sender.receivers)
+    {
+        const auto row = sender.FindRow(id->message, receiver);
+        if (row && m_trails[id->publisher][*row].hop == &bridge)
+        {
+            m_trails[id->publisher][*row].cause = BROKER_DROPS;
+        }
+    }
+}
+
 const TelemetryOutages::Hop*
 TelemetryOutages::FindHop(uint32_t first, uint32_t broker, std::size_t receiver) const
 {
@@ -343,9 +383,10 @@ TelemetryOutages::FindCause(const Trail& trail, bool waits) const
         const Time left = ready == hop.readyAt.end() ? Time::Max() : *ready;
         const auto isFatal = [&](const Outage& outage) {
             return outage.fault == Fault::CRASH && trail.since < outage.begin &&
-                   outage.begin < left;
+                   outage.begin < left && outage.saved <= trail.since;
         };
-        const bool isHeld = waits && trail.cause != BROKER_DROPS && trail.cause != PUBLISHER.down;
+        const bool isHeld = waits && trail.cause != BROKER_DROPS && trail.cause != PUBLISHER.down &&
+                            trail.cause != SUBSCRIBER.crashed;
         return isHeld && std::any_of(from.outages.begin(), from.outages.end(), isFatal)
                    ? from.role->crashed
                    : trail.cause;
@@ -378,12 +419,18 @@ TelemetryOutages::RecordLosses(EventLog& events) const
     for (std::size_t number = 0; number < m_trails.size(); ++number)
     {
         const auto& sender = m_recorder.GetSenders()[number];
-        // A broker holds a message of QoS 2 until a PUBREL, which a crashed publisher never sends.
-        const auto& own = m_places[m_publishers[number]].outages;
-        const bool mayLackRelease =
-            sender.qos == 2 && std::any_of(own.begin(), own.end(), [](const Outage& outage) {
-                return outage.fault == Fault::CRASH;
+        // A broker holds a message of QoS 2 until a PUBREL, which a crashed publisher or bridge
+        // never sends.
+        const auto hasCrashed = [](const Place& place) {
+            return std::any_of(place.outages.begin(), place.outages.end(), [](const Outage& own) {
+                return own.fault == Fault::CRASH;
             });
+        };
+        const Place& publisher = m_places[m_publishers[number]];
+        const char* unreleased = sender.qos < 2                          ? NO_OUTAGE
+                                 : hasCrashed(publisher)                 ? PUBLISHER.crashed
+                                 : hasCrashed(m_places[publisher.up.to]) ? BROKER.crashed
+                                                                         : NO_OUTAGE;
         for (std::size_t row = 0; row < sender.received.size(); ++row)
         {
             if (sender.received[row].IsNegative())
@@ -393,8 +440,12 @@ TelemetryOutages::RecordLosses(EventLog& events) const
                 const bool isLast = m_places[trail.hop->to].role == &SUBSCRIBER;
                 const bool waits = sender.qos > 0 && (!isLast || receivers[receiver].qos > 0);
                 const char* cause = FindCause(trail, waits);
-                ++lost[{receiver,
-                        cause == NO_OUTAGE && mayLackRelease ? PUBLISHER.crashed : cause}];
+                // A link that came back has only delayed a message that waits for it.
+                const bool isDelayed = cause == LINK_IS_DOWN && waits && unreleased != NO_OUTAGE &&
+                                       sender.passages[row].left.IsNegative() &&
+                                       !m_places[trail.hop->from].Suffers(Fault::LINK_DOWN) &&
+                                       !m_places[trail.hop->to].Suffers(Fault::LINK_DOWN);
+                ++lost[{receiver, cause == NO_OUTAGE || isDelayed ? unreleased : cause}];
             }
         }
     }

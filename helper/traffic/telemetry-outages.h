@@ -32,7 +32,8 @@ namespace iotledger
  * An outage is the time for which a node has crashed or its link is down. A message goes by hops:
  * from its publisher to a broker, over bridges, to a subscriber. It is lost on the last hop that it
  * entered. The cause is what was wrong with that hop then, or else the nearest outage at either
- * end. A message of QoS 1 or 2 waits for its hop, so it is lost in the node that crashes meanwhile.
+ * end. A message of QoS 1 or 2 waits for its hop, so it is lost in the node that crashes meanwhile,
+ * unless that has saved it.
  *
  * A publisher is heard again when each of its receivers has got, after the outage, a message that
  * was published after the outage began. Only those count whose messages pass the node.
@@ -49,6 +50,9 @@ class TelemetryOutages
 
     /// @param receiver the number that the recorder has given it
     void WatchSubscriber(const MqttNetwork::Environment& environment, std::size_t receiver);
+
+    /// Notes the messages of QoS 2 that a watched subscriber loses before their PUBREL.
+    void WatchUnreleased(const std::string& subscriber, const Ptr<MqttClient>& client);
 
     /// Watches the recorder's next publisher. Connect the recorder to its traces first.
     void WatchPublisher(const MqttNetwork::Environment& environment,
@@ -79,6 +83,7 @@ class TelemetryOutages
         Time begin;
         Time end;           //!< Time::Max(): it lasts
         uint32_t causes{1}; //!< faults that keep it up; those of a link may overlap
+        Time saved{};       //!< when the node, a broker, had last saved its state
     };
 
     /// One direction of the connection between a node and its broker.
@@ -100,6 +105,7 @@ class TelemetryOutages
         Hop down;                             //!< from its broker
         std::vector<std::size_t> receivers{}; //!< numbers of those that it is a member of
         std::vector<Outage> outages{};        //!< in order of their begin
+        Time saved{};                         //!< when a broker last saved its state
 
         bool Suffers(Fault fault) const; //!< now
     };
@@ -129,6 +135,7 @@ class TelemetryOutages
     Trail Enter(const Hop& hop) const; //!< @return the trail of a message that enters @p hop now
     std::optional<TelemetryId> Identify(const MqttPublish& publish) const;
     void HandleArrival(uint32_t broker, const MqttPublish& publish);
+    void HandleOverflow(const Hop& bridge, const MqttPublish& publish); //!< of its queue
 
     /// @return the next hop from @p broker of a message that was published at @p first; null: the
     /// receiver gets it by another way.

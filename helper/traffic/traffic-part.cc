@@ -203,6 +203,7 @@ TrafficPart::InstallSubscriber(const Environment& environment, const SubscriberG
     if (m_outages)
     {
         m_outages->WatchSubscriber(environment, number);
+        m_outages->WatchUnreleased(environment.name, client);
     }
     client->SetCallbacks(
         [this, filters, name = environment.name, client = PeekPointer(client)] {
