@@ -6,6 +6,7 @@
 
 #include "scenario.h"
 
+#include "ns3/omissions.h"
 #include "ns3/input-file.h"
 #include "ns3/released-defaults.h"
 #include "ns3/scenario-file.h"
@@ -73,7 +74,15 @@ Scenario::Scenario(ScenarioValue written)
         m_point->Refuse("name",
                         "a name that a folder can have (1 to 255 bytes, no /, no . in front)");
     }
-    m_warnings = isPoint ? m_point->GetWarnings() : m_sweep.CheckPoints(scenario);
+    Omissions omissions;
+    const auto check = [&omissions](const ScenarioPoint& point) { omissions.Check(point); };
+    m_warnings = isPoint ? m_point->GetWarnings() : m_sweep.VisitPoints(scenario, check);
+    if (isPoint)
+    {
+        check(*m_point);
+    }
+    const auto& omitted = omissions.GetWarnings();
+    m_warnings.insert(m_warnings.end(), omitted.begin(), omitted.end());
     m_warnings.insert(m_warnings.end(), changes.begin(), changes.end());
 }
 

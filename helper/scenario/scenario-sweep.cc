@@ -165,10 +165,19 @@ ScenarioSweep::FindValue(const std::string& key, const std::string& yaml) const
 std::vector<std::string>
 ScenarioSweep::CheckPoints(const ScenarioValue& scenario) const
 {
+    return VisitPoints(scenario, [](const ScenarioPoint&) {});
+}
+
+std::vector<std::string>
+ScenarioSweep::VisitPoints(const ScenarioValue& scenario,
+                           const std::function<void(const ScenarioPoint&)>& visit) const
+{
     ValuesByType cache;
     std::optional<std::vector<std::string>> common;
     const auto check = [&](const ScenarioValue& point) {
-        const auto found = ScenarioPoint(point, ScenarioRelations::CHECKED, cache).GetWarnings();
+        const ScenarioPoint checked(point, ScenarioRelations::CHECKED, cache);
+        visit(checked);
+        const auto& found = checked.GetWarnings();
         auto& lines = common ? *common : common.emplace(found);
         const auto isElsewhere = [&found](const std::string& line) {
             return std::find(found.begin(), found.end(), line) == found.end();
@@ -193,6 +202,15 @@ ScenarioSweep::CheckPoints(const ScenarioValue& scenario) const
         }
     }
     CheckCombinations(first, 0, check);
+    if (m_values.size() > 1) // the opposite corner, where the last values of all axes meet
+    {
+        ScenarioValue last = scenario;
+        for (const auto& axis : m_values)
+        {
+            last.PutPath(axis.key, axis.values.back());
+        }
+        check(last);
+    }
     return *common;
 }
 

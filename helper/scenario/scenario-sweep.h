@@ -19,6 +19,8 @@ namespace ns3
 namespace iotledger
 {
 
+class ScenarioPoint;
+
 /// A swept key and its values, as YAML texts on one line. @ingroup iot-ledger
 struct SweepAxis
 {
@@ -54,6 +56,11 @@ class ScenarioSweep
      * @throws ScenarioError
      */
     std::vector<std::string> CheckPoints(const ScenarioValue& scenario) const;
+
+    /// Does the same, and calls @p visit for each point that it checks.
+    std::vector<std::string> VisitPoints(
+        const ScenarioValue& scenario,
+        const std::function<void(const ScenarioPoint&)>& visit) const;
 
     template <typename Profiles>
     [[deprecated("it keeps the profiles itself")]] std::vector<std::string> CheckPoints(
