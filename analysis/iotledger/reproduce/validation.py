@@ -23,7 +23,7 @@ from .. import sweeps
 from ..points import Point, expected_seconds
 from ..progress import Progress, for_stream
 from .comparison import Comparison, write_csv
-from .validation_runs import MEASURED, ROUND, Run, make_scenario, read_runs
+from .validation_runs import MEASURED, ORDERERS, PEERS, ROUND, Run, make_scenario, read_runs
 
 __all__ = ["MEASURED", "run"]
 
@@ -37,8 +37,6 @@ RESPONSE_PERCENT = 0.5  # what had been registered to be read is known to a few 
 # its envelopes, are longer by some bytes in a network that has run for long.
 NUMBERS_PERCENT = 2.0
 NO_LIMIT = math.nan
-PEERS = ("peer1.org1", "peer2.org1", "peer1.org2", "peer2.org2")
-ORDERERS = ("orderer1", "orderer2", "orderer3")
 
 
 @dataclass(frozen=True)
@@ -103,7 +101,8 @@ def tell_repeats(runs: Sequence[Run], first: Mapping[str, Run]) -> str:
     """Says how near the real network comes to itself, which is as near as a simulated one can come to it."""
     changes = [run.row[quantity.column] / first[run.name].row[quantity.column] - 1
                for run in runs for quantity in MAIN
-               if first[run.name] is not run and not pd.isna(run.row[quantity.column])]
+               if first[run.name] is not run and not pd.isna(run.row.get(quantity.column))
+               and first[run.name].row[quantity.column] > 0]
     close = sum(abs(change) <= CLOSE_PERCENT / 100 for change in changes)
     return f"{close} of {len(changes)} that were measured again are within {CLOSE_PERCENT:g} % of the first time"
 
@@ -214,7 +213,7 @@ def compare(runs: Sequence[Run], simulated: Sequence[Mapping[str, float]]) -> li
 
 def print_results(rows: Sequence[Comparison], stream: IO[str] | None = None) -> None:
     """Prints a line per run with the quantities that have a limit, and what missed it."""
-    console = Console(file=stream, highlight=False)
+    console = Console(file=stream, highlight=False, markup=False, emoji=False)
     if not console.is_terminal:
         console.width = 130
     table = Table(header_style="bold")

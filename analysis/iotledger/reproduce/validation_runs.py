@@ -15,6 +15,7 @@ import pandas as pd
 
 from ..places import SCENARIOS
 from ..scenario import Scenario
+from .saved_table import COUNT, NUMBER, RATE, NoHeader, Row, SavedTable, TableError
 
 MEASURED = Path(__file__).with_name("fabric-runs")
 SCENARIO = SCENARIOS / "fabric-validation.yaml"
@@ -22,6 +23,19 @@ COLUMNS = ("op", "mode", "batch_timeout", "preferred_bytes", "max_msg_count", "i
            "n")  # what was run; all others are what came out, or the run's name and use
 ROUND = "measured"
 ORDERERS = ("orderer1", "orderer2", "orderer3")
+PEERS = ("peer1.org1", "peer2.org1", "peer1.org2", "peer2.org2")
+# The columns of numbers that are simulated or compared.
+KINDS = {**dict.fromkeys(("max_msg_count", "in_flight", "conns", "n", "blocks"), COUNT),
+         "tps": RATE, "tx_per_block": NUMBER, "core_speed": NUMBER,
+         **dict.fromkeys(("batch_timeout", "lat_mean", "lat_p50", "lat_p95", "endorse_mean", "submit_mean",
+                          "commit_wait_mean", "cpu_client", "cpu_cc_total",
+                          *(f"cpu_{name}" for name in (*ORDERERS, *PEERS))), "s"),
+         **dict.fromkeys(("preferred_bytes", "block_bytes_mean", "env_bytes_mean", "proposal_bytes_mean",
+                          "response_bytes_mean"), "B")}
+BATCHES = {"fabric.BatchTimeout": "batch_timeout", "fabric.BatchSize.PreferredMaxBytes": "preferred_bytes",
+           "fabric.BatchSize.MaxMessageCount": "max_msg_count"}
+BY_KEY = {**BATCHES, "name": "config", "workload.clients": "conns", "workload.rounds": "n",
+          "workload.rounds[].txNumber": "n", "hosts.testbed.speed": "core_speed"}  # the column that sets a key
 # A frame passes two links, each with a program that holds it for 8 ms and works on the same two cores:
 # VDE's switch and wirefilter took 31 us of core-time for each frame on each link, on cores that are 0.85
 # times as fast as the profile's (doc/fabric-validation.rst).
@@ -82,62 +96,65 @@ class Run:
 
 
 def read_runs(folder: Path) -> list[Run]:
-    """The runs of a folder's summary.csv. @throws RunsError"""
+    """The runs of a folder's summary.csv, each of which can be simulated. @throws RunsError"""
     path = folder / "summary.csv"
-    try:
-        rows = pd.read_csv(path, comment="#")
-    except (OSError, ValueError) as error:
-        reason = getattr(error, "strerror", None) or error
-        raise RunsError(f"{path}: expected a table of runs, got {reason}") from None
-    missing = [name for name in COLUMNS if name not in rows]
-    if missing:
-        raise RunsError(f"{path}: expected a column {missing[0]}")
     runs: dict[str, Run] = {}
-    for number, row in rows.iterrows():
-        run = _read_run(folder, path, number + 2, row, runs)
-        runs[run.name] = run
+    try:
+        table = SavedTable(path, COLUMNS, KINDS)
+        for number, row in enumerate(table.rows, 2):
+            run = _read_run(folder, table, row, f"row-{number}", runs)
+            runs[run.name] = run
+            try:
+                make_scenario(run)
+            except ValueError as error:
+                key, _, reason = str(error).partition(": ")[2].partition(": ")
+                raise RunsError(f"{path}: row {row.line}: {BY_KEY.get(key, key)}: {reason}") from None
+    except OSError as error:
+        raise RunsError(f"{path}: expected a table of runs, got {error.strerror or error}") from None
+    except TableError as error:
+        raise RunsError(error) from None
+    if not runs:
+        raise RunsError(f"{path}: expected a row for each run, got none")
     return list(runs.values())
 
 
-def _read_run(folder: Path, path: Path, line: int, row: pd.Series, others: Container[str]) -> Run:
-    for column, known in (("op", OPERATIONS), ("mode", ("lan", "wan"))):
-        if row[column] not in known:
-            raise RunsError(f"{path}: row {line}: {column}: expected one of {', '.join(known)}, "
-                            f"got '{row[column]}'")
+def _read_run(folder: Path, table: SavedTable, row: Row, unnamed: str, others: Container[str]) -> Run:
+    values: dict[str, Any] = {column: table.number(row, column) if column in KINDS else row.cells.get(column, math.nan)
+                              for column in table.columns if column}
+    for column, known in (("op", OPERATIONS), ("mode", ("lan", "wan")), ("use", ("check", "fit"))):
+        written = row.cells.get(column, "check" if column == "use" else "")
+        values[column] = next((name for name in known if name.lower() == written.lower()), written)
+        if values[column] not in known and column != "use":
+            raise table.error(row, column, f"one of {', '.join(known)}")
     for column in ("in_flight", "conns", "n"):
-        if pd.isna(row[column]) or not float(row[column]).is_integer() or row[column] < 1:
-            raise RunsError(f"{path}: row {line}: {column}: expected a whole number from 1, "
-                            f"got '{row[column]}'")
-    if not pd.isna(speed := row.get("core_speed", math.nan)) and not (
-            isinstance(speed, (int, float)) and 0 < speed < math.inf):
-        raise RunsError(f"{path}: row {line}: core_speed: expected a number above 0, got '{speed}'")
-    config = str(row.get("config", f"row-{line}"))
+        if not values[column] >= 1:
+            raise table.error(row, column, "a whole number from 1")
+    if values.get("core_speed", 1) <= 0:
+        raise table.error(row, "core_speed", "a number above 0")
+    config = row.cells.get("config", unnamed)
     name, copies = config, 1
     while name in others:  # runs may have been repeated
         copies += 1
         name = f"{config}-{copies}"
-    return Run(name, str(row.get("use", "check")), row.to_dict(),
-               _largest_block(folder / f"{config}.csv") if copies == 1 else float("nan"))
+    return Run(name, values["use"], values, _largest_block(folder / f"{config}.csv") if copies == 1 else math.nan)
 
 
 def _largest_block(path: Path) -> float:
-    """The most transactions of one block, from a file of transactions that need not be there."""
+    """The most transactions of one block, from a file of transactions that need not be there, or have no blocks."""
     try:
-        return float(pd.read_csv(path)["block"].value_counts().max())
-    except (OSError, KeyError, ValueError):
-        return float("nan")
+        table = SavedTable(path, ("block",), {"block": COUNT})
+    except (OSError, NoHeader):
+        return math.nan
+    return float(pd.Series([table.number(row, "block") for row in table.rows], dtype=float).value_counts().max())
 
 
 def make_scenario(run: Run, base: Path = SCENARIO) -> Scenario:
     """The scenario that repeats a run. @throws ScenarioError if a value of its row does not fit"""
     scenario = Scenario.load(base)
     row = run.row
-    for key, column in (("fabric.BatchTimeout", "batch_timeout"),
-                        ("fabric.BatchSize.PreferredMaxBytes", "preferred_bytes"),
-                        ("fabric.BatchSize.MaxMessageCount", "max_msg_count")):
-        if not pd.isna(row[column]):
-            value = row[column]
-            scenario.set(key, value if isinstance(value, str) else int(value))
+    for key, column in BATCHES.items():
+        if not pd.isna(value := row[column]):
+            scenario.set(key, f"{value:.9f}s" if KINDS[column] == "s" else int(value))
     if not pd.isna(speed := row.get("core_speed", math.nan)):
         scenario.set("hosts.testbed.speed", float(speed))
     if row["mode"] == "wan":
