@@ -14,7 +14,7 @@ import pandas as pd
 from . import events, figures
 from .figures import Frame
 from .quantities import Quantity
-from .report_figures import AXIS, HALF_PAGE, MAX_POINTS, WHOLE_PAGE, Figure, layout, over_time, shortened, title
+from .report_figures import AXIS, HALF_PAGE, MAX_POINTS, WHOLE_PAGE, Figure, layout, literal, over_time, shortened, title
 from .report_page import Section, Table, name_first_run
 from .tables import Tables, by_quantity, points_in
 from .text import interval, noun
@@ -79,8 +79,8 @@ def _places(tables: Tables, blocks: pd.DataFrame, frame: Frame) -> tuple[list[in
     groups = {point: figures.label_of(frame, [own[key] for key in frame.curve_keys]) for point, own in values.items()}
     order = list(dict.fromkeys(groups.values()))
     points.sort(key=lambda point: (order.index(groups[point]), frame.texts.index(values[point][frame.x_key])))
-    inner = [figures.value_text(frame, values[point][frame.x_key]) for point in points]
-    return points, [[groups[point] for point in points], inner] if frame.curve_keys else inner, frame.title
+    inner = [literal(figures.value_text(frame, values[point][frame.x_key])) for point in points]
+    return points, [[literal(groups[point]) for point in points], inner] if frame.curve_keys else inner, frame.title
 
 
 def _cut_reasons(blocks: pd.DataFrame, points: list[int], places: list[Any], below: str) -> Figure:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import math
 import re
+from collections import Counter
 from dataclasses import dataclass
 from typing import Iterable, Mapping, NamedTuple, Sequence
 
@@ -82,8 +83,9 @@ def make(runs: pd.DataFrame, points: Points, quantity: str | Iterable[str], stat
               for key, name in short_names(list(swept)).items()}
     shown = {key: _shown(swept[key].unique()) for key in swept}
     at = {tuple(values[key] for key in (*lines, x)): point for point, values in points.items()}
+    order = {key: {value: place for place, value in enumerate(shown[key])} for key in lines}
     series = sorted({place[:-1] for place in at},
-                    key=lambda values: [list(shown[key]).index(value) for key, value in zip(lines, values)])
+                    key=lambda values: [order[key][value] for key, value in zip(lines, values)])
     across = _across(spoken[x], shown[x], is_line)
     return Chart(
         [Panel(name.rpartition(".")[0], _name([name], statistic), units[name], across,
@@ -168,7 +170,8 @@ def _shown(written: Iterable[str]) -> dict[str, str]:
         values.sort(key=figures.number_of)
     texts = [str(yaml_value(value)) if value.startswith(("'", '"')) else value for value in values]
     short = [match[1] if (match := OWN_PART.fullmatch(text)) else text for text in texts]
-    return {value: name if short.count(name) == 1 else text for value, text, name in zip(values, texts, short)}
+    times = Counter(short)
+    return {value: name if times[name] == 1 else text for value, text, name in zip(values, texts, short)}
 
 
 def _across(name: str, shown: Mapping[str, str], is_line: bool) -> Across:

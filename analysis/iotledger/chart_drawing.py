@@ -20,6 +20,7 @@ from matplotlib.figure import Figure
 
 from . import figures
 from .chart import PERCENT, Across, Chart, Panel
+from .figures import plain
 from .text import scale_for
 
 WIDTH = 3.4  # of a column of a paper [in]
@@ -32,7 +33,8 @@ DASHES = ("-", "--", ":", "-.", (0, (5, 1, 1, 1, 1, 1)), (0, (8, 2)), (0, (1, 3)
 HATCHES = ("", "////", "....", "xxxx", "\\\\\\\\", "----", "oo")
 STYLE = {"font.size": 8, "axes.titlesize": 8, "axes.titleweight": "bold", "axes.titlepad": 4, "axes.grid": True,
          "axes.axisbelow": True, "axes.spines.top": False, "axes.spines.right": False, "axes.linewidth": 0.6,
-         "grid.color": "#e3e3e3", "grid.linewidth": 0.5, "xtick.labelsize": 8, "ytick.labelsize": 8}
+         "grid.color": "#e3e3e3", "grid.linewidth": 0.5, "xtick.labelsize": 8, "ytick.labelsize": 8,
+         "text.usetex": False}
 AS_TEXT = {"pdf.fonttype": 42, "ps.fonttype": 42, "svg.fonttype": "none"}  # TrueType, or no outlines at all
 
 
@@ -90,11 +92,6 @@ def _new_figure(chart: Chart) -> Figure:
     if chart.legend:
         _legend_above(figure, handles, chart)
     return figure
-
-
-def plain(text: str) -> str:
-    """A text in which matplotlib finds no formula."""
-    return text.replace("$", r"\$")
 
 
 def _legend(owner: Any, handles: list[Any], chart: Chart, **options: Any) -> Any:

@@ -15,9 +15,9 @@ from matplotlib import ticker
 from matplotlib.figure import Figure
 
 from . import chart_drawing
-from .chart_drawing import MARKERS, STYLE, plain
+from .chart_drawing import MARKERS, STYLE
 from .comparison_text import name_of
-from .figures import CURVE_COLOURS, spoken
+from .figures import CURVE_COLOURS, plain, spoken
 from .points import short_names
 
 WIDTH, MARGINS = 7.0, 1.1  # [in]: of the figure, and of what stands above and below its rows

@@ -5,11 +5,12 @@
 
 from __future__ import annotations
 
-import html
 from collections import Counter
-from typing import Any, Collection, Iterator
+from typing import Any, Collection, Iterable, Iterator
 
+import numpy as np
 import pandas as pd
+from numpy.typing import NDArray
 
 from . import events, records
 from .figures import CURVE_COLOURS
@@ -27,6 +28,7 @@ STATISTICS = ("mean", "min", "p50", "p95", "max")
 MOST_PRINTED = 20  # rows in the terminal
 MOST_PLOTS = 24
 MOST_TEXTS = 5  # of a column
+GAP = 2.5  # a time without records that is this many times the usual one interrupts a line
 
 
 def named_quantities(tables: Tables, taken: Collection[str]) -> Iterator[tuple[str, Quantity]]:
@@ -112,7 +114,8 @@ def _over_time(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     plots = {f"recorded-{number}": _figure(names[quantity.name], quantity, tables.of_load(quantity.rows, "time_s"),
                                            faults) for number, quantity in enumerate(found[:MOST_PLOTS], 1)}
     notes = ("The line is the mean of what a group recorded in a short step of time; the band goes from the least to "
-             "the greatest value.", "Both are of a random part of the rows." * ("devices" in tables.shares),
+             "the greatest value. Both have a gap where nothing was recorded for unusually long.",
+             "Both are of a random part of the rows." * ("devices" in tables.shares),
              f"These are the first {MOST_PLOTS} of {len(found)} quantities." * (len(found) > MOST_PLOTS),
              tables.tell_clock())
     yield Section("Records over time", name_first_run(tables, tables.devices) + " ".join(filter(None, notes)), plots)
@@ -126,9 +129,26 @@ def _figure(name: str, quantity: Quantity, times: pd.Series[float], faults: list
     steps = rows.groupby((rows["time"] - rows["time"].min()) // width)
     x, colour = shortened(steps["time"].mean()), CURVE_COLOURS[0]
     low, mean, high = (shortened(steps["value"].agg(statistic)) for statistic in ("min", "mean", "max"))
+    spans = _spans(steps["time"].min().to_numpy(), steps["time"].max().to_numpy(), width)
     return over_time(
-        [{"type": "scatter", "mode": "lines", "x": x + x[::-1], "y": high + low[::-1], "fill": "toself",
+        [{"type": "scatter", "mode": "lines", "x": _with_gaps(x[span] + x[span][::-1] for span in spans),
+          "y": _with_gaps(high[span] + low[span][::-1] for span in spans), "fill": "toself",
           "fillcolor": f"{colour}2e", "line": {"width": 0}, "hoverinfo": "skip"},
-         {"type": "scatter", "mode": "lines+markers", "x": x, "y": mean, "line": {"color": colour, "width": 1.6},
+         {"type": "scatter", "mode": "lines+markers", "x": _with_gaps(x[span] for span in spans),
+          "y": _with_gaps(mean[span] for span in spans), "line": {"color": colour, "width": 1.6},
           "marker": {"size": 4}, "hovertemplate": f"%{{y}} {unit} at %{{x}}s<extra></extra>"}],
-        html.escape(name), {"ticksuffix": unit, "title": title(html.escape(name.rpartition(".")[2]))}, faults)
+        name, {"ticksuffix": unit, "title": title(name.rpartition(".")[2])}, faults)
+
+
+def _spans(first: NDArray[Any], last: NDArray[Any], width: float) -> list[slice]:
+    """The steps between which there is no gap. @param first, last times of each step's records [s]
+    @param width of a step [s]"""
+    periods = np.sort(np.diff(first))
+    usual = max(periods[(len(periods) - 1) // 2] if len(periods) else 0.0, width)
+    begins = [0, *(np.flatnonzero(first[1:] - last[:-1] > GAP * usual) + 1), len(first)]
+    return [slice(begin, end) for begin, end in zip(begins, begins[1:])]
+
+
+def _with_gaps(lines: Iterable[list[float]]) -> list[float | None]:
+    """Several lines as one of plotly.js, which leaves a gap at None."""
+    return [value for line in lines for value in (None, *line)][1:]

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import math
+import re
 from dataclasses import dataclass
 from typing import Iterable, Sequence
 
@@ -152,11 +153,11 @@ def curves(summary: pd.DataFrame, frame: Frame, quantity: str) -> list[Curve]:
         values = tuple(rows[key].iloc[place] for key in frame.curve_keys)
         groups.setdefault(values, []).append(place)
     found = []
+    order = {text: float(place) for place, text in enumerate(frame.texts)}
     for values, places in groups.items():
         group = rows.iloc[places]
         texts = list(group[frame.x_key])
-        x = [number_of(text) if frame.numeric else float(frame.texts.index(text))
-             for text in texts]
+        x = [number_of(text) if frame.numeric else order[text] for text in texts]
         key = [_order(value) for value in values]
         found.append((key, _curve(label_of(frame, values), group, x, texts)))
     return [curve for _, curve in sorted(found, key=lambda entry: entry[0])]
@@ -259,8 +260,13 @@ def tick_texts(frame: Frame) -> list[str]:
 
 
 def title_of(operation: str) -> str:
-    """`topic-send` as people write it in a heading: Topic send."""
-    return operation[:1].upper() + operation[1:].replace("-", " ")
+    """`topic-send` as people write it in a heading: Topic send. A label that is not plain words stays as it is."""
+    return operation.capitalize().replace("-", " ") if re.fullmatch("[a-z]+(-[a-z]+)*", operation) else operation
+
+
+def plain(text: str) -> str:
+    """A text in which matplotlib finds no formula."""
+    return text.replace("$", r"\$")
 
 
 def distribution(latencies: pd.Series, steps: int = MAX_STEPS) -> tuple[list[float], list[float]]:

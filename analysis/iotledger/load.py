@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import math
 from typing import Any, Iterator, NamedTuple, Sequence
 
 import numpy as np
@@ -13,7 +12,7 @@ import pandas as pd
 
 from . import events, figures
 from .measures import KINDS
-from .report_figures import MAX_POINTS, Figure, over_time, shortened, title
+from .report_figures import Figure, over_time, shortened, step_edges, title
 from .report_page import Section, Table
 from .tables import Tables
 from .text import human, percent
@@ -136,7 +135,7 @@ def _over_time(tables: Tables, labels: dict[int, str]) -> Iterator[tuple[str, Fi
 def _curve(rows: pd.DataFrame, run: pd.DataFrame, column: str, node: str, label: str, colour: str) -> Figure:
     """The greatest value in each step of time. @param run all rows of the run, whose samples are the steps"""
     edges = np.unique(run[["begin", "end"]].to_numpy())
-    edges = np.append(edges[:-1:math.ceil(len(edges) / MAX_POINTS)], edges[-1])
+    edges = edges[step_edges(edges)]
     values, names = np.zeros(len(edges)), np.full(len(edges), "", dtype=object)
     row: Any
     for row in rows.sort_values(column, kind="stable").itertuples():  # the greatest comes last

@@ -15,7 +15,7 @@ from matplotlib.figure import Figure
 from matplotlib.ticker import FuncFormatter, LogLocator, NullFormatter, NullLocator, PercentFormatter
 
 from . import figures
-from .figures import Bar, Curve, Frame
+from .figures import Bar, Curve, Frame, plain
 from .text import human, scale_for
 
 DPI = 150
@@ -25,7 +25,7 @@ STYLE = {
     "font.size": 9, "axes.grid": True, "grid.color": "#e3e3e3", "grid.linewidth": 0.6,
     "axes.spines.top": False, "axes.spines.right": False, "axes.edgecolor": "#888888",
     "axes.axisbelow": True, "axes.titlesize": 10, "axes.titleweight": "bold",
-    "legend.frameon": False, "xtick.color": "#444444", "ytick.color": "#444444",
+    "legend.frameon": False, "xtick.color": "#444444", "ytick.color": "#444444", "text.usetex": False,
 }
 
 
@@ -68,8 +68,8 @@ def _latency(summary: pd.DataFrame, frame: Frame, names: list[str]) -> Any:
             colour = colours[curve.label]
             panel.fill_between(curve.x, figures.lows_on(means, curve.low), curve.high, color=colour, alpha=0.18, lw=0)
             shown[curve.label], = panel.plot(curve.x, curve.mean, marker="o", ms=3.5, lw=1.5, color=colour)
-        panel.set_title(figures.title_of(name))
-        panel.set_xlabel(frame.title)
+        panel.set_title(plain(figures.title_of(name)))
+        panel.set_xlabel(plain(frame.title))
         _axes(panel, frame, found)
     panels[0][0].set_ylabel("mean latency")
     labels = [label for label in colours if label in shown and label]
@@ -77,9 +77,15 @@ def _latency(summary: pd.DataFrame, frame: Frame, names: list[str]) -> Any:
     picture.set_figheight(3.5 + 0.2 * max(rows - 1, 0))
     picture.tight_layout(rect=(0, 0.08 * rows, 1, 1))
     if labels:
-        picture.legend([shown[label] for label in labels], labels, loc="lower center",
-                       ncol=min(len(labels), LEGEND_COLUMNS))
+        _legend(picture, {label: shown[label] for label in labels}, loc="lower center",
+                ncol=min(len(labels), LEGEND_COLUMNS))
     return picture
+
+
+def _legend(owner: Any, lines: Mapping[str, Any], **options: Any) -> None:
+    """Gives a picture or panel a legend. matplotlib would leave out a label that begins with _."""
+    for text, label in zip(owner.legend(lines.values(), ["-"] * len(lines), **options).get_texts(), lines):
+        text.set_text(plain(label))
 
 
 def _seconds(axis: Any, values: list[float]) -> None:
@@ -100,7 +106,7 @@ def _axes(panel: Any, frame: Frame, found: list[Curve]) -> None:
     if frame.log:
         panel.set_xscale("log")
     if frame.written:
-        panel.set_xticks(figures.places(frame), figures.tick_texts(frame), fontsize=8)
+        panel.set_xticks(figures.places(frame), [*map(plain, figures.tick_texts(frame))], fontsize=8)
         panel.xaxis.set_minor_locator(NullLocator())
 
 
@@ -113,14 +119,15 @@ def _tick(seconds: float) -> str:
 def _distributions(latencies: Mapping[str, pd.Series], noun: str) -> Any:
     """Without a sweep: how each operation's latency is distributed."""
     picture, panel = _subplots(1, 1, (6, 3.5))
+    lines = {}
     for (name, found), colour in zip(latencies.items(), figures.CURVE_COLOURS):
         values, shares = figures.distribution(found)
-        panel.step(values, shares, where="post", lw=1.6, color=colour, label=name)
+        lines[name], = panel.step(values, shares, where="post", lw=1.6, color=colour)
     _seconds(panel.xaxis, [extreme for found in latencies.values() for extreme in (found.min(), found.max())])
     panel.yaxis.set_major_formatter(PercentFormatter(1.0))
     panel.set_xlabel("latency")
     panel.set_ylabel(f"{noun} at most this long")
-    panel.legend()
+    _legend(panel, lines)
     picture.tight_layout()
     return picture
 
@@ -137,10 +144,10 @@ def _parts(summary: pd.DataFrame, frame: Frame, names: list[str]) -> Any:
             panel.set_visible(False)
         for panel, (title, bars) in zip(row, cells):
             _stack(panel, bars, shown)
-            panel.set_title(title, pad=14)
+            panel.set_title(plain(title), pad=14)
         row[0].set_ylabel("share of latency")
     for panel in panels[-1]:
-        panel.set_xlabel(frame.title)
+        panel.set_xlabel(plain(frame.title))
     order = [part for part in figures.PART_NAMES if part in shown]
     rows = -(-len(order) // LEGEND_COLUMNS)
     if rows > 1:
@@ -179,7 +186,7 @@ def _stack(panel: Any, bars: list[Bar], shown: dict[str, Any]) -> None:
     for place, bar in enumerate(bars):
         panel.annotate(human(bar.whole, "s"), (place, 1), (0, 3), textcoords="offset points",
                        ha="center", fontsize=7, color="#444444")
-    panel.set_xticks(places, [figures.tick_text(bar.text) for bar in bars])
+    panel.set_xticks(places, [plain(figures.tick_text(bar.text)) for bar in bars])
     panel.set_xlim(-0.6, max(len(places), 3) - 0.4)
     panel.set_ylim(0, 1)
     panel.yaxis.set_major_formatter(PercentFormatter(1.0))

@@ -5,10 +5,12 @@
 
 from __future__ import annotations
 
+import html
 import math
 from dataclasses import replace
 from typing import Any, Iterable, Mapping, Sequence
 
+import numpy as np
 import pandas as pd
 
 from . import figures, text
@@ -142,7 +144,7 @@ def _x_axis(frame: Frame) -> Figure:
         axis["type"] = "log"
     if frame.written:
         axis.update({"tickmode": "array", "tickvals": figures.places(frame),
-                     "ticktext": figures.tick_texts(frame)})
+                     "ticktext": [*map(literal, figures.tick_texts(frame))]})
     return axis
 
 
@@ -155,7 +157,7 @@ def _band(curve: Curve, lows: list[float], colour: str) -> Figure:
 
 def _line(curve: Curve, colour: str, unit: str, noun: str) -> Figure:
     hover = [
-        f"{value}{', ' if curve.label else ''}{curve.label}<br><b>"
+        f"{literal(value)}{', ' if curve.label else ''}{literal(curve.label)}<br><b>"
         f"{interval(row.mean_, row.ci95, unit)}</b><br>p95 {human(row.p95, unit)}, max "
         f"{human(row.max_, unit)}<br>{row.count_} {text.noun(row.count_, noun)}"
         for value, row in zip(curve.texts, curve.rows.rename(columns={
@@ -183,7 +185,7 @@ def distributions(steps: list[tuple[str, list[float], list[float]]], heading: st
         across["range"] = [math.log10(0.93 * min(everything)), math.log10(1.07 * max(everything))]
     data = [{"type": "scatter", "mode": "lines", "x": values, "y": shares, "name": name,
              "legendgroup": name, "line": {"shape": "hv", "color": colour, "width": 2},
-             "hovertemplate": f"%{{y:.1%}} of {name} within %{{x:.4s}}s<extra></extra>"}
+             "hovertemplate": f"%{{y:.1%}} of {literal(name)} within %{{x:.4s}}s<extra></extra>"}
             for (name, values, shares), colour in zip(steps, figures.CURVE_COLOURS)]
     return {"data": data, "layout": {
         **layout(heading),
@@ -196,8 +198,8 @@ def parts(bars: list[Bar], heading: str, x_title: str) -> Figure:
     """What mean latencies are made of: stacked shares; `seconds` holds the same in seconds."""
     bars = bars[:MAX_BARS]
     grouped = any(bar.group for bar in bars)
-    inner = [figures.tick_text(bar.text) for bar in bars]
-    places: list[Any] = [[bar.group for bar in bars], inner] if grouped else inner
+    inner = [literal(figures.tick_text(bar.text)) for bar in bars]
+    places: list[Any] = [[literal(bar.group) for bar in bars], inner] if grouped else inner
     data = [_part(part, bars, places) for part in figures.PART_NAMES
             if any(bar.parts.get(part) for bar in bars)]
     seconds = [[bar.parts.get(part, 0.0) for bar in bars] for part in figures.PART_NAMES
@@ -254,7 +256,7 @@ def over_time(data: list[Figure], heading: str, vertical: Figure,
     @param lines of upright text that the figure has room for
     """
     shown = faults[:MAX_FAULTS]
-    times = [time for trace in data for time in trace["x"]] + [time for time, _ in shown]
+    times = [time for trace in data for time in trace["x"] if time is not None] + [time for time, _ in shown]
     return {"data": data, "layout": {
         **layout(heading), "xaxis": {**AXIS, "title": title("time [s]")}, "yaxis": {**AXIS, **vertical},
         "shapes": [{"type": "line", "x0": time, "x1": time, "yref": "paper", "y0": 0, "y1": 1,
@@ -271,10 +273,27 @@ def _readable(faults: Sequence[tuple[float, str]], width: float) -> list[tuple[f
     """
     names: dict[float, list[str]] = {}
     for time, name in faults:
-        names.setdefault(time, []).append(name)
+        names.setdefault(time, []).append(literal(name))
     before = [-math.inf, *sorted(names)]
     return [(time, "<br>".join(own)) for last, (time, own) in zip(before, sorted(names.items()))
             if time - last >= len(own) * width]
+
+
+def step_edges(edges: np.ndarray) -> np.ndarray:
+    """The places of those edges of samples at which a curve over time has its steps, about MAX_POINTS of them.
+
+    Short samples are joined. One that is longer than a step stays by itself, so that nothing is drawn across it.
+    """
+    if len(edges) <= MAX_POINTS + 1:
+        return np.arange(len(edges))
+    steps = np.floor((edges - edges[0]) / (edges[-1] - edges[0]) * MAX_POINTS)
+    is_long = np.diff(edges) > (edges[-1] - edges[0]) / MAX_POINTS
+    return np.flatnonzero(np.append(True, np.diff(steps) > 0) | np.append(is_long, True))
+
+
+def literal(text: str) -> str:
+    """A text in which plotly.js finds no tag, entity or placeholder."""
+    return html.escape(text, quote=False).replace("%{", "&#37;{")
 
 
 def shortened(values: Iterable[float]) -> list[float]:
@@ -284,12 +303,12 @@ def shortened(values: Iterable[float]) -> list[float]:
 
 def title(text: str) -> Figure:
     """The title of an axis."""
-    return {"text": text, "standoff": 10, "font": {"size": 13}}
+    return {"text": literal(text), "standoff": 10, "font": {"size": 13}}
 
 
 def layout(heading: str) -> Figure:
     """What all figures look like."""
-    return {"title": {"text": f"<b>{heading}</b>", "x": 0.01, "xanchor": "left", "y": 0.965,
+    return {"title": {"text": f"<b>{literal(heading)}</b>", "x": 0.01, "xanchor": "left", "y": 0.965,
                       "yanchor": "top", "font": {"size": 15}},
             "font": FONT,
             "margin": {"l": 70, "r": 20, "t": 56, "b": 56}, "height": 350, "showlegend": False,

@@ -85,7 +85,7 @@ def _template() -> Any:
 
 def _in_script(value: Any) -> Markup:
     """JSON that does not end the script it stands in."""
-    return Markup(json.dumps(value, sort_keys=True).replace("</", "<\\/"))
+    return Markup(json.dumps(value, sort_keys=True).replace("</", "<\\/").replace("<!--", "\\u003c!--"))
 
 
 @lru_cache(maxsize=1)

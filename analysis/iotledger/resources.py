@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import math
 from dataclasses import replace
 from typing import Any, Iterator, Mapping, Sequence
 
@@ -16,7 +15,7 @@ from . import events, figures, records
 from .figures import Curve, Frame
 from .measures import PROGRAMS, TOTALS
 from .quantities import Quantity
-from .report_figures import MAX_POINTS, Figure, in_bytes, over_key, over_time, shortened, title
+from .report_figures import Figure, in_bytes, over_key, over_time, shortened, step_edges, title
 from .report_page import Section, Table, name_first_run
 from .tables import Tables, by_quantity, points_in
 from .text import LEAST_SHARE, human, percent, scale_for
@@ -151,9 +150,10 @@ def _series(resources: pd.DataFrame, node: str, column: str, is_rate: bool, colo
     rows = resources[resources["node"] == node]
     lengths = (rows["time_s"] - rows["begin_s"]).to_numpy()
     amounts = rows[column].to_numpy(dtype=float) * (1.0 if is_rate else lengths)
-    joined = np.arange(len(rows)) // (math.ceil(len(rows) / MAX_POINTS) or 1)
-    values = np.bincount(joined, amounts) / np.bincount(joined, lengths)
-    times = [rows["time"].iloc[0] - lengths[0], *rows["time"].groupby(joined).last()]
+    edges = np.append(rows["time"].iloc[0] - lengths[0], rows["time"])
+    steps = step_edges(edges)
+    values = np.add.reduceat(amounts, steps[:-1]) / np.add.reduceat(lengths, steps[:-1])
+    times = edges[steps]
     return {"type": "scatter", "mode": "lines", "x": shortened(times), "y": shortened([values[0], *values]),
             "name": node, "legendgroup": node,
             "line": {"shape": "vh", "color": colour, "width": 1.6},  # a value is of the time before it
