@@ -19,6 +19,7 @@
 #include "ns3/witness-inquiry.h"
 
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <optional>
 #include <stdexcept>
@@ -91,12 +92,70 @@ BindVerified(py::object done)
     };
 }
 
+/**
+ * Makes Python's bytes of received payloads. All receivers of a payload that ends in many zeros
+ * share one object, and its zeros are left to the allocator, which need not touch their pages.
+ */
+class ReceivedPayloads
+{
+  public:
+    py::object Convert(const SharedBytes& payload)
+    {
+        const uint64_t size = payload.GetSize();
+        if (payload.GetZeroTail() < FEW_ZEROS)
+        {
+            return PythonRun::ToPython(payload);
+        }
+        std::string_view head(reinterpret_cast<const char*>(payload.GetHead()),
+                              payload.GetHeadSize());
+        head = head.substr(0, head.find_last_not_of('\0') + 1);
+        if (const auto found = m_padded.find({size, head}); found != m_padded.end())
+        {
+            return found->second;
+        }
+        if (m_bytes > m_mostBytes)
+        {
+            ForgetUnused();
+        }
+        auto bytes = py::handle(reinterpret_cast<PyObject*>(&PyBytes_Type))(size); // by calloc
+        char* const data = PyBytes_AS_STRING(bytes.ptr());
+        head.copy(data, head.size());
+        m_padded.emplace(std::pair(size, std::string_view(data, head.size())), bytes);
+        m_bytes += size;
+        return bytes;
+    }
+
+  private:
+    static constexpr uint64_t FEW_ZEROS = 1024;
+    static constexpr uint64_t SPARE_BYTES = 1 << 20; //!< [B] that may be kept for nobody
+
+    void ForgetUnused()
+    {
+        for (auto entry = m_padded.begin(); entry != m_padded.end();)
+        {
+            const bool isUsed = entry->second.ref_count() > 1;
+            m_bytes -= isUsed ? 0 : entry->first.first;
+            entry = isUsed ? std::next(entry) : m_padded.erase(entry);
+        }
+        m_mostBytes = 2 * m_bytes + SPARE_BYTES;
+    }
+
+    /// By size, and by the object's own bytes before the zeros.
+    std::map<std::pair<uint64_t, std::string_view>, py::object> m_padded;
+    uint64_t m_bytes{0};               //!< [B] of all these
+    uint64_t m_mostBytes{SPARE_BYTES}; //!< [B] before those are dropped that no program keeps
+};
+
 class PythonDevice : public DeviceProgram
 {
   public:
-    PythonDevice(const py::object& make, const ScenarioValue& parameters, DeviceNode& node)
+    PythonDevice(const py::object& make,
+                 const ScenarioValue& parameters,
+                 DeviceNode& node,
+                 std::shared_ptr<ReceivedPayloads> payloads)
         : m_part(
-              Call(make, parameters, node.GetName(), node.GetNumber(), Handle<DeviceNode>{&node}))
+              Call(make, parameters, node.GetName(), node.GetNumber(), Handle<DeviceNode>{&node})),
+          m_payloads(std::move(payloads))
     {
     }
 
@@ -115,14 +174,14 @@ class PythonDevice : public DeviceProgram
         CallMethod(m_part,
                    "take_message",
                    message.topic,
-                   message.payload,
+                   m_payloads->Convert(message.payload),
                    message.qos,
                    message.retain);
     }
 
     void HandleData(const std::string& sender, const SharedBytes& data) override
     {
-        CallMethod(m_part, "take_data", sender, data);
+        CallMethod(m_part, "take_data", sender, m_payloads->Convert(data));
     }
 
     void HandleConnected() override
@@ -137,6 +196,7 @@ class PythonDevice : public DeviceProgram
 
   private:
     py::object m_part;
+    std::shared_ptr<ReceivedPayloads> m_payloads; //!< of all devices with this program
 };
 
 /// The state during one call of a chaincode.
@@ -384,8 +444,9 @@ Register(PythonRun& run, const std::string& kind, const std::string& name, const
     run.Remember(kind, name);
     if (kind == OWN_DEVICES.kind)
     {
-        OWN_DEVICES.Register(name, [make](Parameters parameters, DeviceNode& node) {
-            return std::make_unique<PythonDevice>(make, parameters, node);
+        const auto payloads = std::make_shared<ReceivedPayloads>();
+        OWN_DEVICES.Register(name, [make, payloads](Parameters parameters, DeviceNode& node) {
+            return std::make_unique<PythonDevice>(make, parameters, node, payloads);
         });
     }
     else if (kind == OWN_CHAINCODES.kind)

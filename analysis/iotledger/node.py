@@ -62,7 +62,8 @@ class Node(Participant):
                 retain: bool = False, timeout: Duration | None = None) -> Future[Ack]:
         """Publishes a message: `ack = await node.publish("plant/oven", 200, qos=1)`.
 
-        `payload` is bytes, a text, a number, or what JSON can say. Zeros fill it up to `size`; they take no memory.
+        `payload` is bytes, a text, a number, or what JSON can say. Zeros fill it up to `size`. They take no memory
+        on their way, and the programs that receive the message share one copy of it.
         `qos` is the scenario's `mqtt.qos` by default. Without a connection, a message of QoS 0 is lost, and another
         waits for the next one. After `timeout` the program has its answer, but the message stays under way.
         """
@@ -260,6 +261,7 @@ class Firmware:
         node = self.node
         for receiver in node._receivers:
             if not receiver.done and _fits(receiver.filter, message):
+                node._receivers.remove(receiver)  # which would keep the message
                 receiver._finish(message)
                 return
         if node._inbox is None:
