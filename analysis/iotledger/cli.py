@@ -32,6 +32,7 @@ RUN_POINT = "iotledger.worker:run_point"
 PRINTED_LINES = 10  # that are shown of what the user's code has printed
 NOT_INSTALLED = "its programs are not installed; run it as ./iot-ledger in the folder of the sources"
 FAULTS = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG, errno.EIO, errno.EPIPE)  # no user's mistake
+CANNOT_WRITE = ": cannot write: "  # what a run in this process says of a table, see csv-table.cc
 
 
 class BadInput(Exception):
@@ -54,7 +55,7 @@ def main(arguments: Sequence[str] | None = None, run_point: str = RUN_POINT) -> 
     options.run_point = run_point
     interrupts.heed()
     try:
-        with warnings.catch_warnings():
+        with warnings.catch_warnings(), interrupts.undisguised():
             warnings.showwarning = lambda message, *_: _warn([message])
             code = options.command(options)
         sys.stdout.flush()
@@ -70,6 +71,10 @@ def main(arguments: Sequence[str] | None = None, run_point: str = RUN_POINT) -> 
         _drop_output()  # who reads has seen enough, as `head`
     except OSError as error:
         _drop_output()
+        print(f"iot-ledger: {_one_line(error)}", file=sys.stderr)
+    except RuntimeError as error:
+        if CANNOT_WRITE not in str(error):
+            raise
         print(f"iot-ledger: {_one_line(error)}", file=sys.stderr)
     return FAILED
 

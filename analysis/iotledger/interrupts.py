@@ -21,6 +21,34 @@ def heed() -> None:
 
 
 @contextlib.contextmanager
+def undisguised() -> Iterator[None]:
+    """Has an interrupt leave its body as KeyboardInterrupt, also if a library turns it into an error of its own.
+
+    The CSV parser of pandas reports one as a damaged file, and an import of compiled code as an ImportError.
+    """
+    came: list[int] = []
+
+    def interrupt(number: int, _frame: Any) -> None:
+        came.append(number)
+        raise KeyboardInterrupt
+
+    is_main = threading.current_thread() is threading.main_thread()
+    numbers = [number for number in SIGNALS if is_main and signal.getsignal(number) is signal.default_int_handler]
+    try:
+        for number in numbers:
+            signal.signal(number, interrupt)
+        yield
+    except Exception:
+        if came:
+            raise KeyboardInterrupt from None
+        raise
+    finally:
+        for number in numbers:
+            if signal.getsignal(number) is interrupt and threading.current_thread() is threading.main_thread():
+                signal.signal(number, signal.default_int_handler)
+
+
+@contextlib.contextmanager
 def held_back() -> Iterator[Callable[[], None]]:
     """Holds signals that interrupt back while its body runs, and yields what lets them through.
 

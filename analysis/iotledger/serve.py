@@ -131,7 +131,7 @@ def serve(point: _core.Scenario, wishes: Wishes, out: Path, replace: bool, trace
                           int(point.get("serve.maxConnections")))
         with contextlib.closing(sockets):
             serving = Serving(session.run, ports, sockets, wishes.speed, Limits(
-                _core.seconds(point.get("serve.maxLag")) or 0.0, _core.size(point.get("serve.maxMemory")) or 0))
+                _core.seconds(point.get("serve.maxLag")) or 0.0, _core.size(point.get("serve.maxMemory")) or 0), out)
             status = Status(session.run, serving, sockets)
             with _stopped_by_signals(serving), contextlib.closing(status):
                 _announce([port for port, _ in opened], wishes.broker, out)
@@ -242,12 +242,16 @@ class Status:
         self._sockets = sockets
         self._is_terminal = sys.stderr.isatty()
         self._shown = 0
+        self._troubles = {""}  # that were shown
         self._next = self._lag = 0.0
         run.listen("EventLog.Added", ["*"], self._tell)
 
     def show(self, lag: float) -> None:
         """Writes the line anew each second. @param lag [s] the highest since the last call"""
         self._lag = max(self._lag, lag)
+        if (trouble := self._serving.trouble) not in self._troubles:
+            self._troubles.add(trouble)
+            self._write(f"{self._time()}  warning: {trouble}\n")
         if self._is_terminal and time.monotonic() >= self._next:
             self._write(f"{self._time()}  connections: {len(self._sockets)}  lag: {human(self._lag, 's')}")
             self._next, self._lag = time.monotonic() + 1, 0.0

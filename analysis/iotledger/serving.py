@@ -5,9 +5,11 @@
 
 from __future__ import annotations
 
+import contextlib
 import ctypes
 import math
 import resource
+import shutil
 import time
 from collections import defaultdict
 from pathlib import Path
@@ -72,11 +74,14 @@ def _resident_bytes() -> int:
 class Serving:
     """A run whose ports are open."""
 
-    def __init__(self, run: _core.Run, ports: _core.Ports, sockets: Sockets, speed: float, limits: Limits):
-        """@param speed simulated seconds in a real one"""
+    def __init__(self, run: _core.Run, ports: _core.Ports, sockets: Sockets, speed: float, limits: Limits,
+                 out: Path | None = None):
+        """@param speed simulated seconds in a real one @param out folder of the results"""
         self.lag = Lag()
         self.is_stopping = False  # a signal handler may set it
         self.opened = run.now()  # simulated time [s]
+        self.trouble = ""  # why the recording or the results cannot be written now, if so
+        self._out = out
         self._run = run
         self._ports = ports
         self._sockets = sockets
@@ -125,7 +130,7 @@ class Serving:
     def _look(self) -> None:
         sockets = self._sockets
         sockets.end_lingering()
-        self._ports.flush()
+        self.trouble = self._find_trouble(self._ports.flush())
         if _resident_bytes() > self._most_memory:
             getattr(ctypes.CDLL(None), "malloc_trim", int)(0)  # glibc keeps what is free
         sockets.is_accepting = _resident_bytes() <= self._most_memory
@@ -133,3 +138,11 @@ class Serving:
             sockets.warn("memory-limit", f"real connections were broken off, as the program's memory grew by more than "
                          f"{human(self._limits.memory, 'B')} (serve.maxMemory)")
             sockets.break_heaviest()
+
+    def _find_trouble(self, failure: str) -> str:
+        """@param failure why the recording has ended, if it has"""
+        with contextlib.suppress(OSError):
+            if self._out and (disk := shutil.disk_usage(self._out)).total and not disk.free:
+                return (f"the disk of {self._out} is full: the recording ends when it cannot be written, and the "
+                        "results are lost unless there is free space when the run ends")
+        return failure and f"the recording ends here, as {failure}; the run goes on"

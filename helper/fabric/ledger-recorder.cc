@@ -358,7 +358,8 @@ LedgerRecorder::WatchPeer(Ptr<FabricPeer> peer, const std::string& name)
     peer->TraceConnectWithoutContext(
         "ProposalRefused",
         MakeSink<Text, Text, Text>([this, name](Text channel, Text, Text reason) {
-            m_events.Add(name, "refused", channel + ": " + reason);
+            // A real program may name any channel, also one that looks like a formula.
+            m_events.Add(name, "refused", "channel " + channel + ": " + reason);
         }));
     peer->TraceConnectWithoutContext(
         "BlockRefused",

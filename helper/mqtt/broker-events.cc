@@ -24,6 +24,14 @@ DescribeClient(const std::string& clientId)
     return clientId.empty() ? "a client" : clientId;
 }
 
+/// @return a detail that does not begin with the client's own text, which a spreadsheet might take
+/// for a formula.
+std::string
+BlameClient(const std::string& clientId, const std::string& reason)
+{
+    return (clientId.empty() ? "a client" : "client " + clientId) + ": " + reason;
+}
+
 } // namespace
 
 BrokerEvents::BrokerEvents(EventLog& events, Ptr<MqttBroker> broker, std::string node)
@@ -60,13 +68,13 @@ BrokerEvents::Watch(Ptr<MqttBridge> bridge, const std::string& remote)
 void
 BrokerEvents::HandleMalformed(const std::string& clientId, const std::string& reason)
 {
-    m_events.Add(m_node, "malformed", DescribeClient(clientId) + ": " + reason);
+    m_events.Add(m_node, "malformed", BlameClient(clientId, reason));
 }
 
 void
 BrokerEvents::HandleRefused(const std::string& clientId, MqttReasonCode reason)
 {
-    m_events.Add(m_node, "refused", DescribeClient(clientId) + ": " + Describe(reason));
+    m_events.Add(m_node, "refused", BlameClient(clientId, Describe(reason)));
 }
 
 void

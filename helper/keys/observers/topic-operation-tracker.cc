@@ -114,7 +114,9 @@ TopicOperationTracker::Watch(Ptr<SscpRegistry> registry)
                 m_subscriptions.Send({device, topic});
             }));
     connect("Refused", MakeSink<Text, Text>([this](Text client, Text reason) {
-                m_events.Add(client, "request-refused", reason);
+                // A real program may have any identifier, also one that looks like a formula.
+                const bool isPlain = client.find_first_of("=+-@ \t\r\n") != 0;
+                m_events.Add(isPlain ? client : "client " + client, "request-refused", reason);
             }));
 }
 

@@ -1,0 +1,47 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""What `serve` writes of its guests, and what it says when it cannot write."""
+
+import collections
+import resource
+import shutil
+import signal
+
+from iotledger.serving import Serving
+from served import Client, Served, packet, text
+
+SCENARIO = "network: { fidelity: message }\ntraffic: { duration: 10min, publishers: { count: 2, interval: 100ms } }\n"
+
+
+def test_no_cell_begins_with_the_identifier_of_a_guest(tmp_path):
+    with Served(tmp_path, SCENARIO + "mqtt: { maxPacketSize: 1KB }\n", "--mqtt", 0) as served:
+        client = Client(served.port, "=1+1")
+        client.send(packet(0x30, text("t") + bytes(2000)))
+        assert client.read() is None
+        served.stop()
+
+        cells = [cell for row in served.table("events") for cell in row.values() if "=1+1" in cell]
+        assert any(cell.startswith("client =1+1: a packet larger") for cell in cells)
+        assert not any(cell.startswith("=") for cell in cells)
+
+
+def test_files_that_cannot_grow_are_told_at_once_and_end_the_run_in_one_line(tmp_path):
+    with Served(tmp_path, SCENARIO, "--mqtt", 0) as served:
+        resource.prlimit(served.process.pid, resource.RLIMIT_FSIZE, (10, 10))
+        Client(served.port, "guest").send(packet(0x30, text("t") + bytes(100)))
+        assert "warning: the recording ends here, as its file cannot be written" in next(
+            line for line in served.process.stderr if "warning" in line)
+
+        served.process.send_signal(signal.SIGINT)
+        last, = served.process.stderr.read().splitlines()
+        assert served.process.wait() == 1 and last.startswith("iot-ledger: ") and ".csv: cannot write: " in last
+
+
+def test_a_full_disk_is_told_before_any_guest_sends(tmp_path, monkeypatch):
+    serving = Serving.__new__(Serving)
+    serving._out = tmp_path
+    assert serving._find_trouble("") == ""
+
+    monkeypatch.setattr(shutil, "disk_usage", lambda _: collections.namedtuple("Usage", "total free")(4096, 0))
+    assert serving._find_trouble("").startswith(f"the disk of {tmp_path} is full")
