@@ -9,9 +9,13 @@
 #include "ns3/omissions.h"
 #include "ns3/input-file.h"
 #include "ns3/released-defaults.h"
+#include "ns3/run-length.h"
 #include "ns3/scenario-file.h"
+#include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
 
+#include <algorithm>
+#include <iterator>
 #include <stdexcept>
 
 namespace ns3
@@ -68,18 +72,37 @@ Scenario::Scenario(ScenarioValue written)
     const bool isPoint = m_sweep.GetAxes().empty();
     const auto relations = isPoint ? ScenarioRelations::CHECKED : ScenarioRelations::IGNORED;
     ValuesByType cache;
-    m_point = std::make_shared<ScenarioPoint>(scenario, relations, cache);
+    const auto point = std::make_shared<ScenarioPoint>(scenario, relations, cache);
+    m_point = point;
     if (!IsFileName(GetName())) // the folder keeps the results
     {
         m_point->Refuse("name",
                         "a name that a folder can have (1 to 255 bytes, no /, no . in front)");
     }
     Omissions omissions;
-    const auto check = [&omissions](const ScenarioPoint& point) { omissions.Check(point); };
+    std::map<std::string, std::string> ofLength; // the first warning of any point, by key
+    Time timeLimit;                              // the longest of any point
+    const auto check = [&](const ScenarioPoint& checked) {
+        omissions.Check(checked);
+        const auto& own = checked.Get<RunLength>().GetWarnings();
+        ofLength.insert(own.begin(), own.end());
+        timeLimit = std::max(timeLimit, checked.GetTime("timeLimit"));
+    };
     m_warnings = isPoint ? m_point->GetWarnings() : m_sweep.VisitPoints(scenario, check);
     if (isPoint)
     {
         check(*m_point);
+    }
+    else if (!m_written.Find("sweep")->Find("timeLimit")) // the printed sweep cuts no point off
+    {
+        point->SetDefault("timeLimit", quantity::FormatTime(timeLimit));
+    }
+    for (const auto& [key, line] : ofLength)
+    {
+        if (!IsAmong(line, m_warnings))
+        {
+            m_warnings.push_back(line);
+        }
     }
     const auto& omitted = omissions.GetWarnings();
     m_warnings.insert(m_warnings.end(), omitted.begin(), omitted.end());
@@ -124,8 +147,11 @@ Scenario::Set(const std::string& key, const std::string& yaml, const std::string
 Scenario
 Scenario::AtPoint(const std::map<std::string, std::string>& values) const
 {
-    ScenarioValue written = m_written;
-    written.Erase("sweep");
+    ScenarioValue written{m_written.kind, m_written.location, m_written.text, {}, {}};
+    std::copy_if(m_written.entries.begin(), // a copy of the sweep would cost as much as its lists
+                 m_written.entries.end(),
+                 std::back_inserter(written.entries),
+                 [](const ScenarioEntry& entry) { return entry.key != "sweep"; });
     for (const auto& [key, yaml] : values)
     {
         const auto* swept = m_sweep.FindValue(key, yaml); // names files relative to its own

@@ -65,7 +65,9 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             "scenario has the name of its file.").NotSwept(),
         Own("seed", Form::COUNT, "1", "Seed of all random streams.").UpTo(LARGEST_SEED),
         Own("timeLimit", Form::TIME, "86400s",
-            "Simulated time at which a run ends, whatever it still waits for.")
+            "Simulated time at which a run ends, whatever it still waits for. If the scenario's "
+            "durations and timeouts add up to more than half a day, the default is one day more "
+            "than their sum.")
             .AtLeast(NanoSeconds(1)),
         Own("include", Form::TEXT, "",
             "Another scenario file. Its keys hold where this file does not set them.").NotSwept(),
@@ -101,7 +103,7 @@ DescribeScenario(const std::vector<SectionDescription>& others)
                 "");
         }
     };
-    section.related = {"faults"};
+    section.related = {"faults", "timeLimit", "results.interval", "serve.duration"};
     return section;
 }
 

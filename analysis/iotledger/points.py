@@ -28,7 +28,7 @@ SECONDS = {"packet": (70e-6, 3e-3), "message": (10e-6, 0.9e-3)}
 UNITS: dict[str, tuple[float, str]] = {
     "": (1, ""),
     **{unit: (factor, "s") for unit, factor in
-       (("ns", 1e-9), ("us", 1e-6), ("ms", 1e-3), ("s", 1), ("min", 60), ("h", 3600))},
+       (("ns", 1e-9), ("us", 1e-6), ("ms", 1e-3), ("s", 1), ("min", 60), ("h", 3600), ("d", 86400))},
     **{unit: (factor, "bit/s") for unit, factor in
        (("bps", 1), ("kbps", 1e3), ("Mbps", 1e6), ("Gbps", 1e9))},
     **{unit: (1024.0**power, "B") for power, unit in enumerate(("B", "KB", "MB", "GB"))},

@@ -175,6 +175,7 @@ class Result:
 
         A row tells of the time since the node's row before: `cpu_util` is of the host, with
         whatever else runs there; `process_cpu_s` [s] is the core-time of the node's own process.
+        In a long run, a row may cover many idle intervals: weight rows by their length.
         `energy_j` [J] is the sum of `idle_j`, `busy_j` and `radio_j`; each is empty without figures for it.
         """
         return self._table("resources")

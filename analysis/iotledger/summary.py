@@ -136,8 +136,11 @@ import pandas as pd
 
 from . import (blocks, devices, energy, failover, handshakes, operations, outages, publishes, reconnects, requests,
                resources, streams, telemetry, transactions)
+from .idle_samples import SAMPLES, Repeated
+from .interrupts import undisguised
 from .points import cells
 from .quantities import COLUMNS, Quantity, describe
+from .records import INFIX
 from .tables import Tables
 from .whole import Moments
 
@@ -159,11 +162,14 @@ QUANTITIES = (
 )
 
 
-def _measured(tables: Tables) -> Iterator[tuple[Quantity, np.ndarray, np.ndarray, Moments | None]]:
+def _measured(tables: Tables) -> Iterator[tuple[Quantity, np.ndarray, np.ndarray, Moments | Repeated | None]]:
     """Each quantity that has values: those that were kept, the run of each, and what all tell if not all were kept."""
     for name, quantity in _named(tables):
         known = quantity.values.notna().to_numpy()
-        whole = tables.moments.get((int(quantity.point), quantity.name))
+        whole: Moments | Repeated | None = tables.moments.get((int(quantity.point), quantity.name))
+        if INFIX not in quantity.name and SAMPLES in quantity.rows and (quantity.rows[SAMPLES] > 1).any():
+            whole = Repeated(*(own.to_numpy()[known] for own in (
+                quantity.values.astype(float), quantity.rows[SAMPLES], quantity.rows["run"])))
         if known.any() or whole:
             yield (quantity._replace(name=name), quantity.values.to_numpy(dtype=float)[known],
                    quantity.rows["run"].to_numpy()[known], whole)
@@ -206,6 +212,7 @@ def write(summary: pd.DataFrame, path: Path | IO[str]) -> None:
     summary.to_csv(path, index=False, float_format="%.10g", lineterminator="\n")
 
 
+@undisguised()
 def read(tables: Tables) -> pd.DataFrame:
     """Reads the summary.csv beside some tables."""
     return pd.read_csv(tables.folder / "summary.csv", dtype=dict.fromkeys((*tables.keys, "quantity", "unit"), str),

@@ -10,14 +10,15 @@ own, whose functions are entries of `summary.QUANTITIES` and of the lists in `re
 from __future__ import annotations
 
 from collections import Counter
+from contextlib import contextmanager
 from functools import cached_property
 from pathlib import Path
-from typing import IO, Any, Callable, ContextManager, Iterable, Iterator, Sequence
+from typing import IO, Any, Callable, Iterable, Iterator, Sequence
 
 import numpy as np
 import pandas as pd
 
-from . import parquet, records
+from . import idle_samples, interrupts, parquet, records
 from .measures import JOULES, KINDS, REQUEST_STEPS, of_energy, of_hosts, of_nodes
 from .points import Point, parse_quantity, short_names
 from .quantities import Quantity
@@ -62,10 +63,12 @@ class Tables:
         path = self.folder / f"{name}.csv"
         return path if path.is_file() else path.with_suffix(".parquet")
 
-    def _open(self, name: str) -> ContextManager[IO[bytes]]:
+    @contextmanager
+    def _open(self, name: str) -> Iterator[IO[bytes]]:
         """A table as CSV, however it is stored."""
         path = self._path(name)
-        return open(path, "rb") if path.suffix == ".csv" else parquet.as_csv(path)
+        with interrupts.undisguised(), open(path, "rb") if path.suffix == ".csv" else parquet.as_csv(path) as file:
+            yield file
 
     @property
     def has_devices(self) -> bool:
@@ -179,13 +182,13 @@ class Tables:
 
     @cached_property
     def resources(self) -> pd.DataFrame:
-        """Samples of what nodes used; `begin_s`, where a sample begins, is added."""
+        """Samples of what nodes used; `begin_s`, where a row begins, and its number of samples are added."""
         rows = self._read("resources", ["node", "role"],
                           ["time_s", "cpu_util", "rx_bytes", "tx_bytes", "disk_write_bytes",
                            "disk_read_bytes", "memory_bytes", "process_cpu_s", *(column for _, column in JOULES)],
                           lambda rows: rows["role"] != DEVICE)
         before = rows.groupby(["point", "run", "node", "role"], sort=False)["time_s"].shift(1)
-        return rows.assign(begin_s=before.fillna(0.0))
+        return rows.assign(begin_s=before.fillna(0.0), **{idle_samples.SAMPLES: idle_samples.count})
 
     @cached_property
     def load(self) -> pd.DataFrame:

@@ -9,6 +9,7 @@
 #include "ns3/key-verification-section.h"
 #include "ns3/network-section.h"
 #include "ns3/node-group.h"
+#include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
 #include "ns3/section.h"
 
@@ -93,6 +94,7 @@ class DevicesSection : public Section
             point.AddNodes(NameNodes(group.name, group.count));
         }
         point.AssumeConditions("mqtt.qos");
+        RunLength::Add(point, "devices.duration", {});
     }
 
     void Check(ScenarioPoint& point) const override

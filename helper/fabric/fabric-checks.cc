@@ -7,6 +7,7 @@
 #include "fabric-checks.h"
 
 #include "ns3/fabric-cost-profile.h"
+#include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
 #include "ns3/text-pattern.h"
 
@@ -242,6 +243,9 @@ CheckLedger(ScenarioPoint& point)
     CheckRounds(ledger, point.GetNodeNames());
     CheckExpiries(ledger);
     point.AddWork({0, CountTransactions(point, static_cast<double>(servers))});
+    RunLength::WarnOfSamples(point,
+                             static_cast<double>(servers),
+                             1 / point.GetTime("fabric.EtcdRaft.TickInterval").GetSeconds());
     point.CheckProfile("fabric.costs", "a cost profile", FabricCostProfile::Load);
 }
 

@@ -10,7 +10,10 @@
 #include "ns3/fabric-checks.h"
 #include "ns3/fabric-keys.h"
 #include "ns3/fabric-release.h"
+#include "ns3/network-section.h"
 #include "ns3/node-group.h"
+#include "ns3/rate-recording.h"
+#include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
@@ -18,6 +21,7 @@
 
 #include <algorithm>
 #include <set>
+#include <stdexcept>
 
 namespace ns3
 {
@@ -91,6 +95,94 @@ TakeFaults(const ScenarioPoint& point, LedgerSettings& ledger)
     std::transform(faults.begin(), faults.end(), ledger.faults.begin(), MakeLedgerFault);
 }
 
+/// @return [s] the last time of the recordings that a controller, or one within it, replays.
+double
+FindReplayLength(const RateControlSpec& control, uint32_t workers)
+{
+    double seconds = 0;
+    std::set<std::string> files; // workers may share one
+    for (uint32_t worker = 0; control.type == "replay-rate" && worker < workers; ++worker)
+    {
+        files.insert(raterecording::FillTemplate(control.GetText("pathTemplate"), 0, worker));
+    }
+    for (const auto& file : files)
+    {
+        try
+        {
+            for (const double time : raterecording::Read(file, control.GetText("inputFormat")))
+            {
+                seconds = std::max(seconds, time / 1e3); // passes over NaN
+            }
+        }
+        catch (const std::invalid_argument&)
+        {
+            return 0; // it is no file: an earlier round of the run records it
+        }
+    }
+    for (const auto& inner : control.controllers)
+    {
+        seconds += FindReplayLength(inner, workers);
+    }
+    return seconds;
+}
+
+/// Tells the RunLength how long the rounds take at the rates that they ask for.
+void
+AddRoundLengths(ScenarioPoint& point, const WorkloadSpec& workload)
+{
+    auto& length = point.GetSettings<RunLength>();
+    double seconds = 0;
+    for (const auto& round : workload.rounds)
+    {
+        if (round.txNumber == 0)
+        {
+            seconds += round.txDuration.GetSeconds();
+        }
+        else if (const double rate = round.rateControl.GetAskedRate(false).value_or(0); rate > 0)
+        {
+            seconds += static_cast<double>(round.txNumber) / rate;
+        }
+        else
+        {
+            length.AddWait(FindReplayLength(round.rateControl, workload.workers));
+        }
+        length.AddWait(point.GetTime("workload.roundPause").GetSeconds());
+    }
+    const bool isCaliper = point.GetText("workload.caliper") != "none";
+    length.AddDuration(isCaliper ? "workload.caliper" : "workload.rounds", seconds);
+    // The ledger settles twice: before its chaincode is defined, and afterwards.
+    RunLength::Add(point, "", {"workload.settleTime", "workload.settleTime", "workload.patience"});
+}
+
+/// Without rounds, clients only administer the channels. One that no site names goes to the site of
+/// its peer.
+void
+SettleAdministrators(ScenarioPoint& point, const LedgerSettings& ledger)
+{
+    auto& sites = point.GetSettings<NetworkSettings>().sites;
+    if (sites.empty() || !ledger.workload.rounds.empty())
+    {
+        return;
+    }
+    const NodeIndex index(sites);
+    std::map<std::size_t, std::vector<std::string>> added; // by site
+    uint32_t number = 0;
+    for (const auto& client : NameNodes("client", point.GetCount("workload.clients")))
+    {
+        const auto found = index.Find(FindGateway(ledger.organizations, ledger.gateways, number++));
+        if (index.Find(client).empty() && !found.empty())
+        {
+            added[found.front()].push_back(client);
+        }
+    }
+    for (auto& [site, globs] : added)
+    {
+        auto& nodes = sites[site].nodes;
+        globs.insert(globs.begin(), nodes.GetGlobs().begin(), nodes.GetGlobs().end());
+        nodes = NodeSelection(globs, nodes.GetLocation());
+    }
+}
+
 /// Puts an entry for each node in the place of a glob, as stored results of ledgers have it.
 void
 PrintFaultsByNode(const ScenarioPoint& point, ScenarioValue& printed)
@@ -161,6 +253,8 @@ class FabricSection : public Section
         point.AddWarnings(ledger.workload.warnings);
         point.AddNodes(ledger.GetNodeNames(point.GetCount("fabric.orderers"),
                                            point.GetCount("workload.clients")));
+        SettleAdministrators(point, ledger);
+        AddRoundLengths(point, ledger.workload);
     }
 
     void Check(ScenarioPoint& point) const override

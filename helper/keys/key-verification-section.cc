@@ -9,6 +9,7 @@
 #include "ns3/network-section.h"
 #include "ns3/node-group.h"
 #include "ns3/post-quantum-checks.h"
+#include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/section.h"
@@ -204,6 +205,9 @@ class KeyVerificationSection : public Section
         settings.faults = ReadFaults(point, devices, settings.topics.GetNames());
         point.AddNodes(NameNodes("device", point.MayBeIncomplete() ? 0 : devices));
         point.AddNodes(NameNodes("attacker", CountAttackers(settings.faults)));
+        RunLength::Add(point,
+                       KEYS + "startSpread",
+                       {KEYS + "announceInterval", KEYS + "operationTimeout"});
     }
 
     void Check(ScenarioPoint& point) const override

@@ -6,6 +6,7 @@
 
 #include "ns3/mqtt-broker-profile.h"
 #include "ns3/node-group.h"
+#include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
 #include "ns3/section.h"
 
@@ -30,6 +31,13 @@ class MqttSection : public Section
     void Check(ScenarioPoint& point) const override
     {
         point.CheckProfile("mqtt.profile", "a broker profile", MqttBrokerProfile::Read);
+        if (const double keepAlive = point.GetTime("mqtt.keepAlive").GetSeconds(); keepAlive > 0)
+        {
+            RunLength::WarnOfSamples(point,
+                                     1 + point.GetNumber("mqtt.bridgedBrokers"),
+                                     static_cast<double>(point.GetNodeNames().size() - 1) /
+                                         keepAlive);
+        }
     }
 };
 

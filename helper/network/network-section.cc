@@ -14,6 +14,7 @@
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/section.h"
+#include "ns3/text-pattern.h"
 
 #include <algorithm>
 #include <set>
@@ -96,6 +97,34 @@ CheckEnergy(ScenarioPoint& point)
             MachineEnergy::Read(host);
         }
     }
+}
+
+/// @return what a node is for, if a scenario can have it without asking for it; otherwise nothing.
+std::string
+ExplainAddedNode(const std::string& node)
+{
+    static const std::pair<TextPattern, const char*> purposes[]{
+        {TextPattern("broker[0-9]*"), "an MQTT broker, which the scenario's clients connect to"},
+        {TextPattern("subscriber[0-9]+"), "a subscriber of traffic, which has one by default"},
+        {TextPattern("publisher[0-9]+"), "a publisher of traffic"},
+        {TextPattern("attacker[0-9]+"), "the node from which an attack in faults comes"},
+        {TextPattern("client[0-9]+"), "a client that submits the transactions of workload"},
+        {TextPattern("orderer[0-9]+"), "one of the ledger's fabric.orderers"},
+        {TextPattern("peer[0-9]+\\..*"), "a peer of the ledger's fabric.organizations"},
+        {TextPattern("ca[0-9]+"), "an organization's certificate authority, see platform.enroll"},
+        {TextPattern("store[0-9]+"), "a node of the object store, see storage.objects.nodes"},
+        {TextPattern("queue[0-9]+"), "a broker of storage.queue"},
+        {TextPattern("queue-controller"), "the controller of the brokers of storage.queue"},
+        {TextPattern("reader[0-9]+"), "one of storage.queue.readers"},
+    };
+    for (const auto& [pattern, purpose] : purposes)
+    {
+        if (pattern.Matches(node))
+        {
+            return node + " is " + purpose + "; add it to the nodes of a site";
+        }
+    }
+    return "";
 }
 
 class NetworkSection : public Section
@@ -277,7 +306,11 @@ CheckSites(const std::vector<SiteSpec>& sites,
     {
         if (index.Find(node).empty())
         {
-            throw ScenarioError(location, key, "a site for every node", "no site for " + node);
+            throw ScenarioError(location,
+                                key,
+                                "a site for every node",
+                                "no site for " + node,
+                                ExplainAddedNode(node));
         }
     }
 }

@@ -10,6 +10,7 @@
 #include "ns3/mqtt-string.h"
 #include "ns3/mtp-topic.h"
 #include "ns3/platform-checks.h"
+#include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/section.h"
@@ -133,6 +134,13 @@ class PlatformSection : public Section
         point.AddNodes(platform.GetNodeNames(point.GetCount("platform.gateways.count")));
         point.AddNodes(
             NameNodes("ca", point.GetFlag("platform.enroll") ? organizations.size() : 0));
+        RunLength::Add(point, "platform.duration", {"platform.startSpread", "platform.patience"});
+        Time timeout;
+        for (const auto& group : point.GetEntries("platform.applications"))
+        {
+            timeout = std::max(timeout, group.GetTime("responseTimeout"));
+        }
+        point.GetSettings<RunLength>().AddWait(timeout.GetSeconds());
     }
 
     void Check(ScenarioPoint& point) const override

@@ -20,6 +20,44 @@ namespace iotledger
 
 NS_OBJECT_ENSURE_REGISTERED(ResourceRecorder);
 
+/// What a node used between two readings.
+struct ResourceRecorder::Row
+{
+    Reading from;
+    Reading until;
+    uint64_t memory{0}; //!< [B] at the end
+    EnergyMeter::Joules joules;
+
+    bool IsIdle() const
+    {
+        return from.busy == until.busy && from.process == until.process &&
+               from.written == until.written && from.read == until.read &&
+               from.traffic.received == until.traffic.received &&
+               from.traffic.sent == until.traffic.sent;
+    }
+
+    void Append(const Row& next)
+    {
+        until = next.until;
+        for (const auto part :
+             {&EnergyMeter::Joules::idle, &EnergyMeter::Joules::busy, &EnergyMeter::Joules::radio})
+        {
+            if (auto& sum = joules.*part)
+            {
+                *sum += (next.joules.*part).value_or(0);
+            }
+        }
+    }
+};
+
+/// A node that is sampled.
+struct ResourceRecorder::Server
+{
+    Watched* node;
+    Row sample{};              //!< the latest
+    std::optional<Row> idle{}; //!< samples before it that are not in the table yet
+};
+
 TypeId
 ResourceRecorder::GetTypeId()
 {
@@ -28,7 +66,8 @@ ResourceRecorder::GetTypeId()
                             .SetGroupName("IotLedger")
                             .AddConstructor<ResourceRecorder>()
                             .AddAttribute("Interval",
-                                          "Time between two samples of a server, a row each",
+                                          "Time between two samples of a server, a row each. After "
+                                          "3600 samples, successive idle ones share a row",
                                           TimeValue(Seconds(1)),
                                           MakeTimeAccessor(&ResourceRecorder::m_interval),
                                           MakeTimeChecker(MilliSeconds(1)));
@@ -85,9 +124,10 @@ ResourceRecorder::SetFlowNetwork(Ptr<FlowNetwork> flows)
 void
 ResourceRecorder::Watch(const Source& source)
 {
-    m_nodes.push_back(MakeWatched(source));
+    m_nodes.push_back({source, {}, {}, nullptr});
+    m_nodes.back().last = Read(m_nodes.back());
     m_nodes.back().meter = m_makeMeter && source.node ? m_makeMeter(source) : nullptr;
-    const auto count = [](uint64_t* bytes) {
+    const auto count = [](int64_t* bytes) {
         return MakeSink<Ptr<const Packet>>(
             [bytes](Ptr<const Packet> packet) { *bytes += packet->GetSize(); });
     };
@@ -95,13 +135,16 @@ ResourceRecorder::Watch(const Source& source)
     {
         // A device without these trace sources (the loopback) is no link.
         auto device = source.node->GetDevice(i);
-        device->TraceConnectWithoutContext("PhyRxEnd", count(&m_nodes.back().received));
-        device->TraceConnectWithoutContext("PhyTxEnd", count(&m_nodes.back().sent));
+        device->TraceConnectWithoutContext("PhyRxEnd", count(&m_nodes.back().packets.received));
+        device->TraceConnectWithoutContext("PhyTxEnd", count(&m_nodes.back().packets.sent));
     }
-    if (source.isSampled && !m_sampling)
+    if (source.isSampled)
     {
-        m_sampling = true;
-        Simulator::Schedule(m_interval, &ResourceRecorder::Sample, this);
+        if (m_servers.empty())
+        {
+            Simulator::Schedule(m_interval, &ResourceRecorder::Sample, this);
+        }
+        m_servers.push_back(std::make_shared<Server>(Server{&m_nodes.back()}));
     }
 }
 
@@ -119,11 +162,12 @@ ResourceRecorder::GetSources() const
 void
 ResourceRecorder::Finish()
 {
+    AddIdleRows();
     for (auto& node : m_nodes)
     {
-        if (Simulator::Now() > node.since)
+        if (Simulator::Now() > node.last.time)
         {
-            AddRow(node);
+            AddRow(node.source, TakeRow(node));
         }
     }
 }
@@ -137,6 +181,7 @@ ResourceRecorder::GetTable() const
 void
 ResourceRecorder::DoDispose()
 {
+    m_servers.clear();
     m_nodes.clear();
     m_makeMeter = nullptr;
     m_flows = nullptr;
@@ -146,32 +191,67 @@ ResourceRecorder::DoDispose()
 void
 ResourceRecorder::Sample()
 {
-    for (auto& node : m_nodes)
+    bool isIdle = ++m_samples > SEPARATE_SAMPLES;
+    for (const auto& server : m_servers)
     {
-        if (node.source.isSampled)
+        const uint64_t memory = server->sample.memory;
+        server->sample = TakeRow(*server->node);
+        isIdle = isIdle && server->sample.IsIdle() && server->sample.memory == memory;
+    }
+    if (!isIdle)
+    {
+        AddIdleRows();
+    }
+    for (const auto& server : m_servers)
+    {
+        if (!isIdle)
         {
-            AddRow(node);
+            AddRow(server->node->source, server->sample);
+        }
+        else if (server->idle)
+        {
+            server->idle->Append(server->sample);
+        }
+        else
+        {
+            server->idle = server->sample;
         }
     }
     Simulator::Schedule(m_interval, &ResourceRecorder::Sample, this);
 }
 
-ResourceRecorder::Watched
-ResourceRecorder::MakeWatched(const Source& source) const
+ResourceRecorder::Reading
+ResourceRecorder::Read(const Watched& node) const
 {
+    const auto& source = node.source;
     Time used;
     for (const auto& process : source.processes)
     {
         used += process->GetBusyTime();
     }
-    return {source,
-            Simulator::Now(),
+    return {Simulator::Now(),
             source.host->GetBusyTime(),
             used,
             source.disk ? source.disk->GetWrittenBytes() : 0,
             source.disk ? source.disk->GetReadBytes() : 0,
-            m_flows && source.node ? m_flows->GetTraffic(source.node->GetId())
-                                   : FlowNetwork::Traffic()};
+            m_flows && source.node ? m_flows->GetTraffic(source.node->GetId()) : node.packets};
+}
+
+ResourceRecorder::Row
+ResourceRecorder::TakeRow(Watched& node) const
+{
+    Row row{node.last, Read(node), node.source.memory(), {}};
+    const auto& from = row.from;
+    const auto& until = node.last = row.until;
+    if (node.meter)
+    {
+        row.joules =
+            node.meter->Read(until.time - from.time,
+                             until.busy - from.busy,
+                             until.traffic.sent - from.traffic.sent,
+                             until.traffic.received - from.traffic.received);
+    }
+    return row;
 }
 
 /// @return the bytes of a steady rate, so that those of successive times add up.
@@ -185,43 +265,41 @@ ResourceRecorder::CountBytes(DataRate rate, Time from, Time until)
 }
 
 void
-ResourceRecorder::AddRow(Watched& node)
+ResourceRecorder::AddRow(const Source& source, const Row& row)
 {
-    const auto& source = node.source;
-    auto next = MakeWatched(source);
-    node.received += next.trafficSince.received - node.trafficSince.received;
-    node.sent += next.trafficSince.sent - node.trafficSince.sent;
-    const double utilization = (next.busySince - node.busySince).GetDouble() /
-                               ((next.since - node.since).GetDouble() * source.host->GetCores());
-    m_table.Cell(m_run).Cell(next.since).Cell(source.hostName).Cell(source.name);
-    m_table.Cell(source.role).Cell(utilization).Cell(node.received);
-    m_table.Cell(node.sent + CountBytes(source.sending, node.since, next.since));
-    m_table.Cell(next.writtenSince - node.writtenSince +
-                 CountBytes(source.writing, node.since, next.since));
-    m_table.Cell(next.readSince - node.readSince);
-    m_table.Cell(source.memory());
-    source.processes.empty() ? m_table.Cell("")
-                             : m_table.Cell(next.processSince - node.processSince);
-    AddJoules(node, next);
-    m_table.EndRow();
-    next.meter = std::move(node.meter);
-    node = std::move(next);
-}
-
-void
-ResourceRecorder::AddJoules(const Watched& node, const Watched& next)
-{
-    const auto [idle, busy, radio] = node.meter
-                                         ? node.meter->Read(next.since - node.since,
-                                                            next.busySince - node.busySince,
-                                                            static_cast<int64_t>(node.sent),
-                                                            static_cast<int64_t>(node.received))
-                                         : EnergyMeter::Joules();
+    const auto& from = row.from;
+    const auto& until = row.until;
+    const double utilization = (until.busy - from.busy).GetDouble() /
+                               ((until.time - from.time).GetDouble() * source.host->GetCores());
+    m_table.Cell(m_run).Cell(until.time).Cell(source.hostName).Cell(source.name);
+    m_table.Cell(source.role).Cell(utilization);
+    m_table.Cell(until.traffic.received - from.traffic.received);
+    m_table.Cell(until.traffic.sent - from.traffic.sent +
+                 CountBytes(source.sending, from.time, until.time));
+    m_table.Cell(until.written - from.written + CountBytes(source.writing, from.time, until.time));
+    m_table.Cell(until.read - from.read);
+    m_table.Cell(row.memory);
+    source.processes.empty() ? m_table.Cell("") : m_table.Cell(until.process - from.process);
+    const auto [idle, busy, radio] = row.joules;
     const auto total =
         idle && busy ? std::optional(*idle + *busy + radio.value_or(0)) : std::nullopt;
     for (const auto& joules : {idle, busy, radio, total})
     {
         joules ? m_table.Cell(*joules) : m_table.Cell("");
+    }
+    m_table.EndRow();
+}
+
+void
+ResourceRecorder::AddIdleRows()
+{
+    for (const auto& server : m_servers)
+    {
+        if (server->idle)
+        {
+            AddRow(server->node->source, *server->idle);
+            server->idle.reset();
+        }
     }
 }
 

@@ -38,6 +38,9 @@ struct Machine;
  * busy, with all programs on the host; the bytes that its links received and sent, link headers
  * included; the bytes of memory in use at the end of that time; and its joules, if it has an
  * EnergyMeter. Servers are sampled every Interval, and all nodes at the end of the run.
+ *
+ * After the first SEPARATE_SAMPLES samples, successive ones in which all servers were idle share one
+ * row for each server. So the table of a long run grows with what happens, and loses nothing.
  */
 class ResourceRecorder : public Object
 {
@@ -63,6 +66,8 @@ class ResourceRecorder : public Object
                          const std::string& role,
                          const Machine& machine);
     };
+
+    static constexpr uint64_t SEPARATE_SAMPLES = 3600; //!< an hour, by default
 
     static TypeId GetTypeId();
 
@@ -90,34 +95,43 @@ class ResourceRecorder : public Object
     void DoDispose() override;
 
   private:
+    /// What a node has used since the run began.
+    struct Reading
+    {
+        Time time;
+        Time busy;                    //!< Host::GetBusyTime
+        Time process;                 //!< busy time of the processes
+        uint64_t written{0};          //!< [B] to the disk
+        uint64_t read{0};             //!< [B] from the disk
+        FlowNetwork::Traffic traffic; //!< of its links
+    };
+
     struct Watched
     {
         Source source;
-        Time since;                        //!< time of the last row
-        Time busySince;                    //!< Host::GetBusyTime then
-        Time processSince;                 //!< busy time of the processes then
-        uint64_t writtenSince;             //!< [B] to the disk until then
-        uint64_t readSince;                //!< [B] from the disk until then
-        FlowNetwork::Traffic trafficSince; //!< of the flow network until then
-        uint64_t received{0};              //!< [B] since then
-        uint64_t sent{0};                  //!< [B] since then
-
-        std::shared_ptr<EnergyMeter> meter{}; //!< null: its joules are not known
+        Reading last;                       //!< at the last sample
+        FlowNetwork::Traffic packets;       //!< of its links until now, without a flow network
+        std::shared_ptr<EnergyMeter> meter; //!< null: its joules are not known
     };
 
-    Watched MakeWatched(const Source& source) const;
+    struct Row;
+    struct Server;
+
+    Reading Read(const Watched& node) const;
+    Row TakeRow(Watched& node) const; //!< @return what it used since its last sample
     static uint64_t CountBytes(DataRate rate, Time from, Time until);
     void Sample();
-    void AddRow(Watched& node);
-    void AddJoules(const Watched& node, const Watched& next);
+    void AddRow(const Source& source, const Row& row);
+    void AddIdleRows();
 
     uint64_t m_run{0};
     Time m_interval;
-    bool m_sampling{false};
+    uint64_t m_samples{0};
     CsvTable m_table;
     MeterMaker m_makeMeter;
     Ptr<FlowNetwork> m_flows;    //!< null: packets travel
     std::deque<Watched> m_nodes; //!< callbacks point into it: a deque leaves its elements in place
+    std::vector<std::shared_ptr<Server>> m_servers; //!< those of m_nodes that are sampled
 };
 
 } // namespace iotledger

@@ -92,7 +92,7 @@ DescribeForm(ScenarioForm form)
     case ScenarioForm::SIZE:
         return "a size such as 2MB (units B KB MB GB)";
     case ScenarioForm::TIME:
-        return "a time up to 10000h such as 5ms (units ns us ms s min h)";
+        return "a time up to 10000h such as 5ms (units ns us ms s min h d)";
     case ScenarioForm::RATE:
         return "a rate above 0 such as 1Gbps (units bps kbps Mbps Gbps)";
     case ScenarioForm::QUEUE:

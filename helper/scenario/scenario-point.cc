@@ -8,6 +8,7 @@
 
 #include "ns3/object-base.h"
 #include "ns3/object-factory.h"
+#include "ns3/run-length.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/section.h"
@@ -51,11 +52,13 @@ ScenarioPoint::ScenarioPoint(const ScenarioValue& scenario,
     {
         Section::Get(part->name).Read(*this);
     }
+    RunLength::SetDefaultLimit(*this);
     if (MayBeIncomplete())
     {
         return;
     }
     WarnOfNoEffect(m_assumed, m_nodes);
+    RunLength::WarnOfLimit(*this);
     m_faults = PlaceNodeFaults(m_faults, m_parts, m_nodes);
     for (const auto* part : m_parts.GetAll())
     {

@@ -15,7 +15,6 @@
 
 #include <algorithm>
 #include <optional>
-#include <set>
 
 namespace ns3
 {
@@ -109,11 +108,11 @@ ScenarioSweep::Read(const ScenarioValue& scenario)
         parts.Check(entry.key, entry.location);
         CheckGroupKey(scenario, entry.key, entry.location);
         SweepAxis axis{entry.key, {}};
-        std::set<std::string> known;
+        std::map<std::string, std::size_t> places;
         for (const auto& value : entry.value.items)
         {
             axis.values.push_back(WriteYamlLine(value));
-            if (!known.insert(axis.values.back()).second)
+            if (!places.emplace(axis.values.back(), places.size()).second)
             {
                 throw ScenarioError(value.location,
                                     "sweep." + entry.key,
@@ -126,7 +125,7 @@ ScenarioSweep::Read(const ScenarioValue& scenario)
             RefuseValue(entry.value, "sweep." + entry.key, "a list of values");
         }
         sweep.m_axes.push_back(std::move(axis));
-        sweep.m_values.push_back({entry.key, entry.value.items});
+        sweep.m_values.push_back({entry.key, entry.value.items, std::move(places)});
     }
     if (!written->entries.empty())
     {
@@ -150,13 +149,12 @@ ScenarioSweep::GetRepetitions() const
 const ScenarioValue*
 ScenarioSweep::FindValue(const std::string& key, const std::string& yaml) const
 {
-    for (std::size_t i = 0; i < m_axes.size(); ++i)
+    for (const auto& axis : m_values)
     {
-        const auto& texts = m_axes[i].values;
-        const auto found = std::find(texts.begin(), texts.end(), yaml);
-        if (m_axes[i].key == key && found != texts.end())
+        const auto found = axis.places.find(yaml);
+        if (axis.key == key && found != axis.places.end())
         {
-            return &m_values[i].values[found - texts.begin()];
+            return &axis.values[found->second];
         }
     }
     return nullptr;
@@ -188,6 +186,16 @@ ScenarioSweep::VisitPoints(const ScenarioValue& scenario,
     for (const auto& axis : m_values)
     {
         first.PutPath(axis.key, axis.values.front());
+    }
+    if (const auto* written = scenario.Find("sweep"))
+    {
+        // Each point copies the scenario, and needs only the keys of the sweep, not their lists.
+        auto keys = *written;
+        for (auto& axis : keys.entries)
+        {
+            axis.value.items.clear();
+        }
+        first.Put("sweep", std::move(keys));
     }
     for (const auto& axis : m_values)
     {

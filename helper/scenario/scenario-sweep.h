@@ -11,6 +11,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -81,6 +82,7 @@ class ScenarioSweep
     {
         std::string key;
         std::vector<ScenarioValue> values;
+        std::map<std::string, std::size_t> places; //!< in values, by their YAML texts
     };
 
     void CheckCombinations(ScenarioValue& point,

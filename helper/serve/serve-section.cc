@@ -9,6 +9,7 @@
 #include "ns3/network-section.h"
 #include "ns3/node-group.h"
 #include "ns3/relay-recording.h"
+#include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
 #include "ns3/section.h"
 #include "ns3/text-pattern.h"
@@ -119,6 +120,7 @@ class ServeSection : public Section
         guests = NameNodes("guest", std::max({1U, ofMqtt, ofFabric}));
         point.AddNodes(guests);
         SettleGuests(point, guests);
+        RunLength::Add(point, "serve.duration", {"serve.warmUp"});
         if (ofMqtt > 0)
         {
             point.AssumeConditions("mqtt.qos");

@@ -6,6 +6,7 @@
 
 #include "storage-sections.h"
 
+#include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
 #include "ns3/section.h"
 
@@ -88,6 +89,7 @@ class StreamingSection : public Section
     {
         const auto& cameras = point.GetSettings<StreamingSettings>().cameras = ReadCameras(point);
         point.AddNodes(NameNodes("camera", CountNodes(cameras)));
+        RunLength::Add(point, "storage.streaming.watchTime", {});
     }
 
     void Check(ScenarioPoint& point) const override

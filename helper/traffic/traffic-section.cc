@@ -8,6 +8,7 @@
 
 #include "ns3/mqtt-string.h"
 #include "ns3/mqtt-topic-tree.h"
+#include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
 #include "ns3/section.h"
 
@@ -54,10 +55,6 @@ void
 WarnOfLateMessages(const ScenarioPoint& point)
 {
     const Time length = point.GetTime(DURATION);
-    if (length >= point.GetTime("timeLimit"))
-    {
-        point.Warn(DURATION, "the run ends before, at timeLimit: " + point.GetText("timeLimit"));
-    }
     for (const auto& group : point.Get<TrafficSettings>().publishers)
     {
         const auto& times = group.times;
@@ -112,6 +109,7 @@ class TrafficSection : public Section
         auto& traffic = point.GetSettings<TrafficSettings>();
         traffic = ReadTraffic(point, point.GetText("mqtt.qos"), point.MayBeIncomplete());
         point.AddNodes(traffic.GetNodeNames());
+        RunLength::Add(point, DURATION, {"traffic.startSpread", "traffic.patience"});
         if (traffic.HasQos())
         {
             point.AssumeConditions("mqtt.qos");

@@ -216,7 +216,13 @@ FindDecimalMark(std::string_view number)
 }
 
 /// What a header may call a unit, and how long it is [ns].
-constexpr std::pair<std::string_view, int64_t> UNITS[] = {{"s", SECOND},
+constexpr std::pair<std::string_view, int64_t> UNITS[] = {{"d", 86'400 * SECOND},
+                                                          {"days", 86'400 * SECOND},
+                                                          {"h", 3'600 * SECOND},
+                                                          {"hours", 3'600 * SECOND},
+                                                          {"min", 60 * SECOND},
+                                                          {"minutes", 60 * SECOND},
+                                                          {"s", SECOND},
                                                           {"sec", SECOND},
                                                           {"seconds", SECOND},
                                                           {"ms", SECOND / 1'000},
@@ -263,7 +269,8 @@ struct Decimal
         {
             return std::nullopt;
         }
-        return whole * unit + (billionths * unit + SECOND / 2) / SECOND;
+        return whole * unit + billionths * (unit / SECOND) +
+               (billionths * (unit % SECOND) + SECOND / 2) / SECOND;
     }
 };
 

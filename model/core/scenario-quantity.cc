@@ -40,7 +40,8 @@ constexpr uint64_t LONGEST_TIME = 36'000'000'000'000'000;
 const Units&
 GetTimeUnits() // in nanoseconds, ns-3's default resolution
 {
-    static const Units units{{"h", 3'600'000'000'000},
+    static const Units units{{"d", 86'400'000'000'000},
+                             {"h", 3'600'000'000'000},
                              {"min", 60'000'000'000},
                              {"s", 1'000'000'000},
                              {"ms", 1'000'000},

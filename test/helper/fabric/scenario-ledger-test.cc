@@ -458,10 +458,10 @@ TEST(ScenarioLedger, RefusesTimesThatStopTheClockAndCountsThatNoMachineHolds)
 {
     EXPECT_EQ(ErrorOf(MakeLedger("BatchTimeout: 0s", "")),
               "f.yaml:1: fabric.BatchTimeout: expected a time up to 10000h such as 5ms (units ns "
-              "us ms s min h), at least 1us, got '0s'");
+              "us ms s min h d), at least 1us, got '0s'");
     EXPECT_EQ(ErrorOf(MakeLedger("EtcdRaft: { TickInterval: 0s }", "")),
               "f.yaml:1: fabric.EtcdRaft.TickInterval: expected a time up to 10000h such as 5ms "
-              "(units ns us ms s min h), at least 1ms, got '0s'");
+              "(units ns us ms s min h d), at least 1ms, got '0s'");
     EXPECT_EQ(ErrorOf(MakeLedger("orderers: 1001", "")),
               "f.yaml:1: fabric.orderers: expected a whole number, from 1 to 1000, got '1001'");
     EXPECT_EQ(ErrorOf(MakeLedger("channels: 1001", "")),
@@ -509,7 +509,8 @@ TEST(ScenarioLedger, NodesAreAtSitesAndOnHostsByTheirNames)
     EXPECT_EQ(ErrorOf(sites + "[peer*, client*] }\n"), "");
     EXPECT_EQ(ErrorOf(sites + "[peer*] }\n"),
               "f.yaml:8: network.topology.sites: expected a site for every node, got 'no site for "
-              "client1'");
+              "client1' (client1 is a client that submits the transactions of workload; add it to "
+              "the nodes of a site)");
     const auto hosts =
         Parse(MINIMAL_LEDGER +
               "hosts:\n  peer: { cores: 48 }\n  big: { nodes: [orderer1], cores: 24 }\n")

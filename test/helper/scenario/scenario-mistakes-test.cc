@@ -82,7 +82,7 @@ TEST(ScenarioMistakes, NumbersThatMultiplyToARunWithoutEndAreRefusedByWhatTheyAd
           "'10000000000'"},
          {"fabric: {}\nworkload:\n" + round + "opts: { tps: 1000 } }, txNumber: 4000000000 }]\n",
           "3: workload.rounds",
-          "at most 10000000 transactions in all rounds until timeLimit, got '86400000'"},
+          "at most 10000000 transactions in all rounds until timeLimit, got '4000000000'"},
          {"fabric: {}\nworkload:\n" + round + "opts: { tps: 1000 } }, txDuration: 36000 }]\n",
           "3: workload.rounds",
           "transactions in all rounds until timeLimit, got '36000000'"},

@@ -210,7 +210,7 @@ TEST(Scenario, WrongValuesNameLineKeyAndWhatWasExpected)
 {
     EXPECT_EQ(ErrorOf(MINIMAL + "network:\n  link:\n    delay: 5mss\n"),
               "f.yaml:4: network.link.delay: expected a time up to 10000h such as 5ms "
-              "(units ns us ms s min h), got '5mss'");
+              "(units ns us ms s min h d), got '5mss'");
     EXPECT_EQ(ErrorOf(MINIMAL + "network: { transport: udp }"),
               "f.yaml:2: network.transport: expected one of tcp, tls, got 'udp'");
     EXPECT_EQ(ErrorOf(MINIMAL + "crypto: { execution: fake }"),

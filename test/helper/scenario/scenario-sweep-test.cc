@@ -136,7 +136,7 @@ TEST(Scenario, SetReplacesAndChecksAtOnce)
 
     EXPECT_EQ(SetErrorOf(MINIMAL, "network.link.delay", "5mss"),
               "--set: network.link.delay: expected a time up to 10000h such as 5ms (units ns us ms "
-              "s min h), "
+              "s min h d), "
               "got '5mss'");
     EXPECT_EQ(SetErrorOf(MINIMAL, "keyVerification.devcies", "5"),
               "--set: keyVerification.devcies: expected a known key, got 'devcies' "

@@ -1,0 +1,69 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#ifndef RUN_LENGTH_H
+#define RUN_LENGTH_H
+
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+class ScenarioPoint;
+
+/**
+ * @ingroup iot-ledger
+ * @brief How much simulated time a scenario asks for. The default of `timeLimit` follows from it.
+ *
+ * Each section adds its times to `point.GetSettings<RunLength>()` while it is read. Their sum is an
+ * upper bound, because sections may run at the same time or one after the other.
+ */
+class RunLength
+{
+  public:
+    /// Adds how long something goes on. A `timeLimit` that cuts it off causes a warning.
+    /// @param key that says so @param seconds [s]
+    void AddDuration(const std::string& key, double seconds);
+
+    /// Adds a time for which the run may have to wait, such as a timeout. @param seconds [s]
+    void AddWait(double seconds);
+
+    /// Does both for keys that have times. A key without a value adds nothing.
+    /// @param duration empty: the section has none
+    static void Add(ScenarioPoint& point,
+                    const std::string& duration,
+                    const std::vector<std::string>& waits);
+
+    /// Gives `timeLimit` its default: one day, or one day more than the sum if that exceeds half a
+    /// day. Call it when all sections are read.
+    static void SetDefaultLimit(ScenarioPoint& point);
+
+    /// Warns of each duration that `timeLimit` cuts off.
+    static void WarnOfLimit(ScenarioPoint& point);
+
+    /// Warns if servers that are seldom idle would give resources.csv very many rows.
+    /// @param servers that are sampled @param rate [1/s] how often they work without any load
+    static void WarnOfSamples(ScenarioPoint& point, double servers, double rate);
+
+    /// @return the warnings above, each after its key. One point of a sweep is enough for them.
+    const std::vector<std::pair<std::string, std::string>>& GetWarnings() const;
+
+  private:
+    void Warn(ScenarioPoint& point, const std::string& key, const std::string& reason);
+
+    std::vector<std::pair<std::string, double>> m_durations; //!< [s] by key
+    double m_sum{0};                                         //!< [s] of durations and waits
+    std::vector<std::pair<std::string, std::string>> m_warnings;
+};
+
+} // namespace iotledger
+} // namespace ns3
+
+#endif // RUN_LENGTH_H
