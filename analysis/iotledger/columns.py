@@ -11,7 +11,7 @@ from typing import IO, Iterable, Mapping
 
 import pandas as pd
 
-from . import described
+from . import described, interrupts
 
 # What people name or say, in the sections' tables and in summary.csv. In the other columns are numbers, or words
 # that only we write.
@@ -38,6 +38,7 @@ def _text_keys() -> set[str]:
     return {entry["key"] for entry in _core.schema() if entry["type"] == "text"}
 
 
+@interrupts.undisguised()
 def read(table: str | os.PathLike[str] | IO[str] | IO[bytes], texts: Iterable[str] = TEXTS,
          most: int | None = None) -> pd.DataFrame:
     """The rows of a CSV file, in which only an empty cell is missing. Numbers are exactly those that were written.

@@ -11,6 +11,7 @@ from typing import Iterable, Iterator
 
 import pandas as pd
 
+from . import interrupts
 from .quantities import Quantity
 
 TABLE = "devices"
@@ -23,6 +24,7 @@ INFIX = ".record."  # between group and column, in a name that no other quantity
 CHUNK = 250_000  # rows that are read at a time
 
 
+@interrupts.undisguised()
 def types_in(table: Path) -> dict[str, bool]:
     """Whether each recorded column of a CSV or Parquet file is text: one cell that is no number makes it so."""
     if table.suffix == ".parquet":
