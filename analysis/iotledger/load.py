@@ -44,17 +44,24 @@ class Use(NamedTuple):
 
 
 def uses(rows: pd.DataFrame, spans: pd.DataFrame) -> list[Use]:
-    """What was used at one point, the fullest first. @param spans `begin` and `end` [s] of what counts, by run"""
-    rows = rows.join(spans, on="run", how="inner")
+    """What was used at one point, the fullest first.
+
+    @param spans `begin` and `end` [s] of what counts, by run; and `idle` [s], if work goes on after `end`. The sample
+           in which the work ends counts only until then, however long the run has waited afterwards
+    """
+    rows = rows.join(spans.assign(idle=spans.get("idle", spans["end"])), on="run", how="inner")
     rows = rows.assign(weight=np.minimum(rows["time_s"], rows["end"]) - np.maximum(rows["begin_s"], rows["begin"]))
     rows = rows[rows["weight"] > 0]
+    stretch = (rows["time_s"] - rows["begin_s"]) / (np.minimum(rows["time_s"], rows["idle"]) - rows["begin_s"])
+    rows = rows.assign(busy=np.minimum(rows["busy"] * stretch, 1.0))
     length = float((spans["end"] - spans["begin"]).sum())
     found = []
     for (kind, role), own in rows.groupby(["kind", "role"]):
         times = (own["busy"] * own["weight"]).groupby(own["node"]).sum()
         longest = own.loc[own["wait_s"].idxmax()]
-        found.append(Use(kind, role, times.idxmax(), times.sum() / length, own["busy"].max(), longest["queue"],
-                         longest["wait_s"]))
+        mean = times.sum() / length
+        peak = max([mean, *own.loc[own["time_s"] < own["idle"], "busy"]])  # the last sample may be of an instant
+        found.append(Use(kind, role, times.idxmax(), mean, peak, longest["queue"], longest["wait_s"]))
     # A thread that waits for a core counts as busy: where the cores are full, they are the cause.
     full = {use.role for use in found if use.kind == "cpu" and use.busy >= FULL}
     return sorted((use for use in found if use.kind != "thread" or use.role not in full), key=lambda use: -use.busy)
@@ -67,12 +74,23 @@ def fullest(found: Sequence[Use], family: str) -> Use | None:
 
 def of_points(tables: Tables) -> dict[int, list[Use]]:
     """What was used at each point, from the first to the last operation, message or transaction of each run."""
-    runs = tables.load.groupby(["point", "run"]).agg(begin=("begin_s", "min"), end=("time_s", "max"))
-    told = [tables.whole(name).spans for name in KINDS if name in tables and len(getattr(tables, name))]
+    runs = tables.load.groupby(["point", "run"]).agg(begin=("begin_s", "min"), end=("time_s", "max")).astype(float)
+    told = [_spans(tables, name) for name in KINDS if name in tables and len(getattr(tables, name))]
     if told:
         spans = pd.concat(told).groupby(["point", "run"]).agg({"begin": "min", "end": "max"})
         runs.update(spans[spans["end"] > spans["begin"]])
     return {int(point): uses(rows, runs.loc[point]) for point, rows in tables.load.groupby("point")}
+
+
+def _spans(tables: Tables, name: str) -> pd.DataFrame:
+    """`begin` and `end` [s] of a table's work, by point and run. Waiting for what fails in the end is no work."""
+    kind, rows = KINDS[name], getattr(tables, name)
+    if name in tables.shares:  # the first and the last row may not be among those that were kept
+        return tables.whole(name).spans
+    ended = kind.ended(rows)
+    times = rows[["point", "run"]].assign(
+        begin=rows[kind.begin], end=ended.where(kind.is_good(rows) | ended.isna(), rows[kind.begin]))
+    return times.groupby(["point", "run"]).agg({"begin": "min", "end": "max"})
 
 
 def print_full(tables: Tables, _summary: pd.DataFrame) -> None:

@@ -4,9 +4,11 @@
 """load.csv has the use of cores, links and queues that formulas give, and the report names the fullest."""
 
 import iotledger as il
+import pandas as pd
 import pytest
 from iotledger import load
 from iotledger.tables import Tables
+from random_scenarios.results import find_faults
 from test_own_code import command
 
 FIDELITIES = pytest.mark.parametrize("fidelity", ["packet", "message"])
@@ -73,3 +75,39 @@ def test_terminal_and_report_name_the_bottleneck_of_each_point(tmp_path):
     for words in ("Bottlenecks", "nothing is full", "the CPU of broker", "inbox of broker", "Fullest core",
                   "Fullest link", "Longest queue", "Resources"):
         assert words in page
+
+
+def test_utilization_does_not_depend_on_the_wait_for_what_fails():
+    """The orderer stops after 4 s, and the transactions after that wait for their timeout."""
+    def busy(timeout):
+        return uses({"network.fidelity": "message", "fabric": {"orderers": 1, "BatchTimeout": "100ms"},
+                     "faults": [{"type": "link-down", "node": "orderer1", "at": "4s"}],
+                     "workload": {"timeouts": {"submit": timeout, "commitStatus": timeout}, "rounds": [
+                         {"label": "a", "operation": "CreateAsset", "txNumber": 45,
+                          "rateControl": {"type": "fixed-rate", "opts": {"tps": 10}}}]}})["cpu", "peer"].busy
+
+    assert busy("2s") == pytest.approx(busy("25s"), rel=0.02)
+
+
+@pytest.mark.parametrize("end", [10.5, 11.0, 60.0])
+def test_the_last_sample_counts_the_same_however_long_it_is(end):
+    """A core is busy half of the time until 10.5 s."""
+    rows = pd.DataFrame({"run": 1, "kind": "cpu", "role": "broker", "node": "broker", "queue": "", "wait_s": 0.0,
+                         "begin_s": [0.0, 10.0], "time_s": [10.0, end], "busy": [0.5, 0.25 / (end - 10)]})
+
+    (use,) = load.uses(rows, pd.DataFrame({"begin": [0.0], "end": [10.5]}, [1]))
+
+    assert (use.busy, use.peak) == pytest.approx((0.5, 0.5))
+
+
+def test_the_wait_at_a_core_is_the_work_ahead_and_may_end_after_the_run():
+    """The provider's first request takes its core for 1,000 s, and the next ones wait for that."""
+    scenario = il.Scenario.of({"network.fidelity": "message", "timeLimit": "60s", "platform": {
+        "duration": "1s", "providers": [{"services": ["lock"], "computeTime": "1000s"}],
+        "gateways": {"count": 1, "topics": [{"topic": "telemetry/#", "service": "lock"}]}},
+        "traffic": {"duration": "1s", "publishers": {"interval": "100ms"}}})
+
+    result = il.run(scenario)
+
+    assert 1000 - 60 < result.load["wait_s"].max()
+    assert not [fault for fault in find_faults(result.folder, scenario, 60.0) if fault.startswith("load.csv")]
