@@ -180,10 +180,11 @@ def make_parser() -> argparse.ArgumentParser:
     find.add_argument("--least", action="store_const", const=True,
                       help="search the least value (default for keys of which more helps: rates of links, cores …)")
     find.add_argument("--greatest", action="store_const", const=False, dest="least", help="search the greatest")
-    find.add_argument("--tries", metavar="N", type=_count, default=10, help="runs at most (default: 10)")
+    find.add_argument("--tries", metavar="N", type=_count, default=10,
+                      help="values to try at most; as many again if a check refutes the limit (default: 10)")
     find.add_argument("--as-written", action="store_true",
-                      help="change nothing but the key; without it tries go by whole messages where that is right, "
-                      "and last as long as they need to")
+                      help="change nothing but the key; without it trials are at message level where that is right, "
+                      "and last as long as the condition needs")
     find.add_argument("--out", metavar="DIR", type=_path,
                       help="where limit.csv and the tries go (default: results/<name of the scenario>-limit)")
     find.set_defaults(command=find_command, pcap=[])
@@ -369,8 +370,7 @@ def find_command(options: argparse.Namespace) -> int:
         _warn(core.warnings)
         changes = ", ".join(f"{key} {value}" for key, value in search.changes.items())
         print(f"tries of {search.key.name}{changes and f', the first with {changes}'}:", flush=True)
-        limit = search.run(out, options.tries, options.jobs, lambda: progress.Bar(sys.stderr) if sys.stderr.isatty()
-                           else None, lambda line: print(line, flush=True))
+        limit = search.run(out, options.tries, options.jobs, progress.for_stream, lambda line: print(line, flush=True))
     except sweeps.SweepInterrupted:
         print(f"interrupted: the tries are kept in {out}; the same command goes on from there", file=sys.stderr)
         return FAILED

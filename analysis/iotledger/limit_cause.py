@@ -7,15 +7,14 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from typing import NamedTuple, Sequence
+from typing import Callable, NamedTuple, Sequence
 
 from . import failures
 from .limit_condition import USED, Clause, used_by
-from .limit_outcome import Outcome
+from .limit_outcome import SENT, Outcome
 from .load import FAMILIES, FULL, Use
 from .text import clipped, human, percent
 
-SENT = 0.97  # of the rate that was asked for: clients that send less do not keep up
 REMEDIES = {
     "cpu": "twice the speed of the machines of the role {role}",
     "thread": "twice the speed of a core of {node}",
@@ -37,8 +36,10 @@ class Cause(NamedTuple):
     use: Use | None = None
 
 
-def find(over: Outcome, under: Outcome | None, broken: Sequence[Clause]) -> Cause:
-    """@param over the try just beyond the limit @param under that just within it @param broken clauses, in `over`"""
+def find(over: Outcome, under: Outcome | None, broken: Sequence[Clause], probe: Callable[[], Cause | None]) -> Cause:
+    """@param over the trial just beyond the limit @param under that just within it @param broken clauses, in `over`
+    @param probe finds by further runs what holds a sender back
+    """
     for clause in broken:
         if clause.quantity in USED and clause.is_upper:
             return _of_use(used_by(clause, over)[0])
@@ -50,11 +51,12 @@ def find(over: Outcome, under: Outcome | None, broken: Sequence[Clause]) -> Caus
         if failure and fails_more and is_sudden and failure.kind == "time-out":
             return cause._replace(kind="time-out", text=f"{failure.text}; they wait for {cause.text}")
         return cause
+    if held_back := probe():
+        return held_back
     latency = max((flow.rows["latency_s"].max() for flow in over.main), default=0.0)
     for use in over.uses:
         if use.kind == "outbox" and use.wait > latency / 4:
-            return Cause("queue", f"{use.name}, where messages wait up to {human(use.wait, 's')} until a "
-                         "subscriber has acknowledged those before", REMEDIES["outbox"], use)
+            return of_outbox(use)
     if failure and (fails_more or any(clause.quantity in ("loss", "success") for clause in broken)):
         return failure
     if over.sent < SENT:
@@ -67,7 +69,16 @@ def find(over: Outcome, under: Outcome | None, broken: Sequence[Clause]) -> Caus
         return _of_use(use)._replace(text=f"{use.name}, for which work waits up to {human(slowest.wait, 's')}")
     if over.uses and over.uses[0].busy >= 0.5 and not over.growth:
         return _of_use(over.uses[0])
+    for use in over.uses if not over.growth else ():
+        if use.peak >= FULL and use.kind in FAMILIES["link"]:  # a large message waits at its sender, not at the link
+            return _of_use(use)._replace(text=f"{use.name}, which is full at times ({percent(use.busy)} in all)")
     return _of_parts(over, {clause.subject.lower() for clause in broken})
+
+
+def of_outbox(use: Use) -> Cause:
+    """A broker's in-flight window towards a subscriber."""
+    return Cause("queue", f"{use.name}, where messages wait up to {human(use.wait, 's')} until a subscriber has "
+                 "acknowledged those before: the in-flight window is full", REMEDIES["outbox"], use)
 
 
 def _of_use(use: Use) -> Cause:
@@ -105,6 +116,8 @@ def _of_parts(outcome: Outcome, named: set[str]) -> Cause:
     names = tuple(f"{flow.name}." for flow in flows)
     times = rows[rows["unit"] == "s"]
     parts = times.loc[[name for name in times.index if name.startswith(names) and not name.endswith(NO_PARTS)]]
+    if parts.empty and outcome.growth:
+        return Cause("queue", "no machine or link is full, but a queue grows")
     if parts.empty:
         return Cause("latency", "nothing is full: the time goes to the links, by their rates, delays and losses")
     part = parts["mean"].idxmax()

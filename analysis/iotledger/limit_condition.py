@@ -9,7 +9,7 @@ import math
 import operator
 import re
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Sequence
+from typing import TYPE_CHECKING, NamedTuple, Sequence
 
 from .points import parse_quantity
 from .text import human, percent
@@ -33,6 +33,9 @@ USED = {"cpu": ("cpu",), "link": ("sending", "receiving", "trunk"), "disk": ("di
 FILLERS = ("of", "the", "rate", "ratio", "usage")
 EXAMPLE = "such as 'p95 latency < 1s and loss < 1%'"
 UNANSWERED = 0.05  # from this share on a mean counts as endless, as a 95th percentile does
+BEYOND = 20  # operations beyond a percentile, or failed ones at the allowed share, that a trial needs
+# The share of operations that a trial resolves at least, and in place of a single one, which only a full run can show.
+WIDEST_TAIL, EXTREME_TAIL = 0.01, 0.001
 
 
 @dataclass(frozen=True)
@@ -63,6 +66,40 @@ class Clause:
         if self.quantity == "throughput":
             return f"{human(value, '')}/s"
         return percent(value) if self.quantity in QUANTITIES and self.unit == "1" else human(value, self.unit)
+
+
+class Demand(NamedTuple):
+    """What a condition asks of a trial."""
+
+    latency: float  # [s] that it allows; 0 if it names none
+    loss: float  # share that it allows; 0 if it names none
+    tail: float  # the smallest share of operations that decides a clause, as 0.001 of p99.9; 0: a single one
+    is_steady: bool  # no quantity adds up over a run, as energy and memory may
+
+    @property
+    def samples(self) -> float:
+        """How many operations a trial needs."""
+        return round(BEYOND / min(self.tail or EXTREME_TAIL, WIDEST_TAIL))
+
+    def fatal_growth(self, length: float) -> float:
+        """How fast a queue has to grow to break the condition within some time [s/s]. @param length [s]; 0: never"""
+        return min(filter(None, (self.latency / length, self.loss)), default=math.inf) if length else math.inf
+
+
+def demand(clauses: Sequence[Clause]) -> Demand:
+    """Of all clauses together."""
+    latencies = [own.bound for own in clauses if own.quantity == "latency" and own.is_upper]
+    losses = [_tail(own) for own in clauses if (own.quantity, own.is_upper) in (("loss", True), ("success", False))]
+    return Demand(min(latencies, default=0.0), min(losses, default=0.0), min(map(_tail, clauses)),
+                  all(own.quantity in QUANTITIES and own.quantity != "memory" for own in clauses))
+
+
+def _tail(clause: Clause) -> float:
+    if clause.statistic in ("min", "max"):
+        return 0.0
+    share = (clause.bound if clause.quantity in ("loss", "success") else
+             float(clause.statistic[1:]) / 100 if PERCENTILE.fullmatch(clause.statistic) else WIDEST_TAIL)
+    return min(share, 1 - share)
 
 
 def parse(condition: str) -> list[Clause]:

@@ -9,7 +9,9 @@ import copy
 import math
 import re
 from dataclasses import dataclass
-from typing import Any, Iterator, NamedTuple, Sequence
+from functools import cache
+from itertools import takewhile
+from typing import Any, Iterator, Mapping, NamedTuple, Sequence
 
 import yaml
 
@@ -46,8 +48,16 @@ def tree_of(scenario: Scenario) -> dict[str, Any]:
     return tree
 
 
+@cache
+def _lists() -> frozenset[str]:
+    """The keys that hold entries. A scenario has a single group without a list around it."""
+    return frozenset(row["key"].partition("[]")[0] for row in _core.schema() if "[]" in row["key"])
+
+
 def _places(value: Any, above: Place = Place((), (), "")) -> Iterator[Place]:
     if isinstance(value, dict):
+        if above.key in _lists() and isinstance(above.steps[-1], str):
+            above = above._replace(words=(*above.words, frozenset(["0"])))
         for key, own in value.items():
             yield from _places(own, Place((*above.steps, key), (*above.words, frozenset([key.lower()])), ""))
     elif isinstance(value, list):
@@ -95,7 +105,11 @@ class Key:
         found = [place for place in found if place.key.lower() == ".".join(words)] or found
         found = [place for place in found if place.key in scenario.core.written] or found  # rather than defaults
         if not found:
-            scenario.copy().set(re.sub(r"\[.*?\]", "", written), 1)  # it knows which key may have been meant
+            plain = re.sub(r"\[.*?\]", "", written)
+            others = [_spell(place, tree) for place in _places(tree) if _fits(plain.lower().split("."), place)]
+            if others:
+                raise ValueError(f"{written}: expected an entry that this scenario has, as in {', '.join(others[:4])}")
+            scenario.copy().set(plain, 1)  # it knows which key may have been meant
             raise ValueError(f"{written}: expected a key that has a value in this scenario; give it one to begin with")
         if len({(place.key, place.text) for place in found}) > 1:
             raise ValueError(f"{written}: expected one key, found "
@@ -143,6 +157,16 @@ class Key:
         for steps in self.places:
             at(tree, steps[:-1])[steps[-1]] = self.write(value)
         return tree
+
+    def settings(self, tree: Mapping[str, Any]) -> dict[str, Any]:
+        """What to set in a scenario for it to have the value that a resolved one has."""
+        found = {}
+        for steps in self.places:  # a list is set as a whole; rounds with what a file of Caliper's has set
+            names = [str(step) for step in takewhile(lambda step: isinstance(step, str), steps)]
+            length = next((own for own in range(1, len(names)) if ".".join(names[:own]) in _lists()), len(names))
+            names = names[:1 if names == ["workload", "rounds"] else length]
+            found[".".join(names)] = at(tree, names)
+        return found
 
 
 def at(tree: Any, steps: Sequence[str | int]) -> Any:

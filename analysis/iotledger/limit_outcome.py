@@ -22,6 +22,9 @@ GROUPS = {"operations": "operation", "transactions": "round", "publishes": "grou
 NAMES = {"requests": "request", "streams": "stream"}  # of the other tables' flows, as the summary has them
 SETTLING = 0.2  # of a flow's time, in which its queues fill
 GROWING = 0.01  # [s/s] by which latency rises if a queue gets 1 % more than it serves
+PERCENTILES = (0.1, 0.5, 0.9)  # in which that is looked for: a queue may hold up all operations, or only some
+SENT = 0.97  # of the rate that was asked for: clients that send less do not keep up
+ERRORS = 4  # standard errors of the first quarter's mean, by which a rise has to exceed chance
 FEWEST = 40  # operations that show a trend
 
 
@@ -35,28 +38,39 @@ class Flow:
     share: float  # of all its rows that these are
 
     @property
+    def end(self) -> float:
+        """When its work ended [s]. Waiting for what gets no answer is no work."""
+        return float((self.rows["begin"] + self.rows["latency_s"].where(self.rows["answered"]).fillna(0.0)).max())
+
+    @property
     def span(self) -> tuple[float, float]:
         """From when to when it was steady [s]."""
         first, last = self.rows["begin"].min(), self.rows["begin"].max()
         if self.table == "operations" or first == last:  # one follows the other: none is still settling
-            return first, (self.rows["begin"] + self.rows["latency_s"].fillna(0.0)).max()
+            return first, self.end
         return first + SETTLING * (last - first), last
 
-    @cached_property
-    def growth(self) -> float:
-        """By how much latency rises in a second [s/s], if it does so from quarter to quarter; else 0."""
+    def growth(self, fatal: float, tail: float) -> float:
+        """By how much latency rises in a second [s/s], if it does so from quarter to quarter; else 0.
+
+        @param fatal, tail as `Outcome` has them
+        """
         begin, end = self.span
         rows = self.rows[self.rows["answered"] & (self.rows["begin"] >= begin)]
         if self.table == "operations" or len(rows) < FEWEST or end <= begin:
             return 0.0
         quarters = rows["latency_s"].groupby(np.minimum((4 * (rows["begin"] - begin) / (end - begin)) // 1, 3))
-        slopes = [0.0]
-        for share in (0.1, 0.5, 0.9):  # a queue may hold up all operations, or only some
+        slopes, chance = [0.0], ERRORS * quarters.sem().iloc[0]
+        for share in (*PERCENTILES, 1 - tail):
             steps = quarters.quantile(share).to_numpy()
             rises = np.diff(steps)  # a queue that only settles rises less and less
-            if len(steps) == 4 and (rises > 0).all() and steps[3] > 1.1 * steps[0] and rises[2] > rises[0] / 3:
-                slopes.append((steps[3] - steps[0]) / (0.75 * (end - begin)))
-        return max(slopes) if max(slopes) >= GROWING else 0.0
+            if (len(steps) == 4 and (rises > 0).all() and rises[2] > rises[0] / 3
+                    and steps[3] - steps[0] > max(0.1 * steps[0], chance)):
+                slope = (steps[3] - steps[0]) / (0.75 * (end - begin))
+                is_straight = rises.min() > rises.max() / 3  # chance seldom draws a line
+                if (share in PERCENTILES and slope >= GROWING) or (is_straight and slope >= fatal):
+                    slopes.append(slope)
+        return float(max(slopes))
 
     @property
     def throughput(self) -> float:
@@ -72,8 +86,12 @@ class Flow:
 class Outcome:
     """The tables of one run, as a search reads them."""
 
-    def __init__(self, tables: Tables):
+    def __init__(self, tables: Tables, fatal: float = math.inf, tail: float = 0.0):
+        """@param fatal growth of latency [s/s] that counts although it is below GROWING, as this run was shortened
+        @param tail share of the slowest operations that the condition leaves out
+        """
         self.tables = tables
+        self._fatal, self._tail = fatal, tail
         self.flows = list(self._flows())
         if any(flow.name not in PREPARING for flow in self.flows):
             self.main = [flow for flow in self.flows if flow.name not in PREPARING]
@@ -98,8 +116,11 @@ class Outcome:
         """What was used in the flow that used it most, the fullest first."""
         rows = self.tables.load
         found: dict[tuple[str, str], load.Use] = {}
-        for begin, end in [flow.span for flow in self.main] or [(0.0, rows["time_s"].max())]:
-            for use in load.uses(rows, pd.DataFrame({"begin": [begin], "end": [end]}, [1])) if end > begin else ():
+        spans = [flow.span for flow in self.main if flow.span[1] > flow.span[0]] or [(0.0, rows["time_s"].max())]
+        idle = max(*(end for _, end in spans), *(flow.end for flow in self.flows), 0.0)
+        for begin, end in spans:
+            span = pd.DataFrame({"begin": [begin], "end": [end], "idle": [idle]}, [1])
+            for use in load.uses(rows, span) if end > begin else ():
                 known = found.setdefault((use.kind, use.role), use)
                 found[use.kind, use.role] = max(known, use, key=lambda own: (own.busy, own.wait))
         return sorted(found.values(), key=lambda use: -use.busy)
@@ -117,10 +138,10 @@ class Outcome:
         share = (rounds["Send Rate (TPS)"] / rounds["Asked Rate (TPS)"]).min() if len(rounds) else math.nan
         return 1.0 if math.isnan(share) else min(float(share), 1.0)
 
-    @property
+    @cached_property
     def growth(self) -> float:
         """Of the flow whose latency rises fastest."""
-        return max((flow.growth for flow in self.main), default=0.0)
+        return max((flow.growth(self._fatal, self._tail) for flow in self.main), default=0.0)
 
     @property
     def answered(self) -> float:

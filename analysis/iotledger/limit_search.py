@@ -15,6 +15,7 @@ from typing import Callable, Mapping, NamedTuple, Sequence
 CLOSE = 1.05  # the ratio of two loads that enclose the limit closely enough
 BESIDE = 1.02  # two tries beside a guess enclose it closely, also when they are rounded
 LEAPS = (1.2, 1.2, 1.5, 3, 10, 30)  # by how much the load grows at least, by the number of tries that have held
+BESIDE_REFUTED = (1.04, 1.2, 2)  # steps away from a load that a check has refuted: the limit is often next to it
 FARTHEST = 3000  # times a load that has held, to which a guess may lead
 
 
@@ -34,10 +35,12 @@ def enclosing(tries: Sequence[Try]) -> tuple[Try | None, Try | None]:
     return max(below, key=lambda own: own.load) if below else None, over
 
 
-def next_loads(tries: Sequence[Try], left: int, near: Callable[[float], float]) -> list[float]:
+def next_loads(tries: Sequence[Try], left: int, near: Callable[[float], float],
+               misses: int | None = None) -> list[float]:
     """One or two loads to try, side by side; none if the search is over.
 
     @param left tries that may still be made @param near the nearest load that can be tried
+    @param misses how many steps were made since a check refuted the limit; None if none has
     """
     under, over = enclosing(tries)
     leap = LEAPS[min(len(tries), len(LEAPS)) - 1]
@@ -52,6 +55,9 @@ def next_loads(tries: Sequence[Try], left: int, near: Callable[[float], float]) 
         assert over
         load = over.load * (over.served / 1.1 if 0 < over.served < 0.98 else 1 / max(leap, 4))
         plans = [[load if len(tries) < 3 else load / leap], [over.load / 2]]
+    if misses is not None and not (under and over):
+        known = under.load if under else over.load if over else 0.0
+        plans = [*([known * step if under else known / step] for step in BESIDE_REFUTED[misses:]), *plans]
     for plan in plans:
         loads = sorted({load for load in map(near, plan)
                         if (not under or load > under.load) and (not over or load < over.load)})

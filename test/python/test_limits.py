@@ -19,7 +19,7 @@ WORK = 0.005  # [s] of the broker for a message: with a message a second it is f
 
 def plant(**more):
     return {"mqtt.packetCost": "3ms", "mqtt.deliveryCost": "2ms",
-            "traffic": {"publishers": {"count": 10, "interval": "1s"}}, **more}
+            "traffic": {"duration": "20s", "publishers": {"count": 10, "interval": "1s"}}, **more}
 
 
 def ledger(**more):
@@ -111,8 +111,9 @@ def test_what_is_lost_is_late():
 
 
 def test_without_a_limit_it_says_what_would_be_full_first():
-    limit = il.find(plant(**{"mqtt.packetCost": "150us", "mqtt.deliveryCost": "100us"}), COUNT, "p95 latency < 1s",
-                    start=1, tries=2)
+    scenario = plant(**{"mqtt.packetCost": "150us", "mqtt.deliveryCost": "100us", "network.fidelity": "message"})
+
+    limit = il.find(scenario, COUNT, "p95 latency < 1s", start=1, tries=2)
 
     assert limit.beyond is None and str(limit).startswith("no limit")
     assert "CPU of broker" in str(limit) and int(str(limit).split()[-1]) == pytest.approx(1 / 250e-6, rel=0.1)
