@@ -47,5 +47,22 @@ NodeGroup::Write() const
     return WriteTexts(fields);
 }
 
+void
+NodeGroup::Read(const ScenarioFields& entry, std::initializer_list<const char*> names)
+{
+    for (const auto* name : names)
+    {
+        fields[name] = entry.FindText(name);
+    }
+    count = static_cast<uint32_t>(entry.GetCount("count"));
+}
+
+void
+NodeGroup::ReadArrivals(const ScenarioFields& entry, IneffectiveKeys& /* ineffective */)
+{
+    ScenarioFields view = entry;
+    Read(view);
+}
+
 } // namespace iotledger
 } // namespace ns3

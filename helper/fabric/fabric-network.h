@@ -62,7 +62,6 @@ class FabricNetwork
         uint32_t workers{1};               //!< processes that run the clients, assigned in turn
         uint32_t identities{1};            //!< that the clients share, assigned in turn
         bool hasDirectClients{false};      //!< clients do without gateways
-        bool hasNodeClients{false};        //!< they run on Node.js: their windows do not grow
         std::vector<std::string> gateways; //!< peers that clients connect to in turn; empty: all
         std::vector<std::string> channels; //!< names
         ChannelConfig config;              //!< of every channel, except for the above
@@ -76,6 +75,7 @@ class FabricNetwork
 
         /// Takes the place of makeChaincode, if it is not null. It gets the name of the peer.
         std::function<std::shared_ptr<Chaincode>(const std::string& peer)> makeChaincodeFor{};
+        bool hasNodeClients{false}; //!< clients run on Node.js: their windows do not grow
     };
 
     /// A node of the network with its machine and programs.

@@ -23,6 +23,8 @@ namespace iotledger
 
 class MissedEvents;
 
+using RunDeadlines [[deprecated("its name is MissedEvents")]] = MissedEvents;
+
 /**
  * @ingroup iot-ledger
  * @brief Makes the faults of a key verification happen: tampered copies of keys, compromised
@@ -58,6 +60,11 @@ class KeyFaults
     void Schedule(const std::vector<Fault>& faults);
 
     void RecordMissed(MissedEvents& missed) const; //!< faults whose time has not come
+
+    [[deprecated("its name is RecordMissed")]] void TellMissed(MissedEvents& missed) const
+    {
+        RecordMissed(missed);
+    }
 
     /// Replaces, at @p at, the copy that @p device has of @p target's key by "None".
     void ScheduleTamper(Time at, uint32_t device, uint32_t target);

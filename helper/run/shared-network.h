@@ -20,6 +20,7 @@
 #include "ns3/run-traces.h"
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -51,7 +52,18 @@ struct NetworkNode
     bool hasTrunk{false}; //!< `network.trunk` describes its link, not `network.link`
 };
 
-/// The one network of a run, and what else its parts share. @ingroup iot-ledger
+/**
+ * @ingroup iot-ledger
+ * @brief The one network of a run, and what else its parts share.
+ *
+ * A fault schedule of OWN_FAULT_SCHEDULES gets it, and may keep the reference until the run ends:
+ *
+ *     OWN_FAULT_SCHEDULES.Register("outage", [](const ScenarioValue&, SharedNetwork& network) {
+ *         Simulator::Schedule(Seconds(5), [&network] {
+ *             network.AddFault("crash", "broker", Seconds(1));
+ *         });
+ *     });
+ */
 struct SharedNetwork
 {
     /// @param scenario must outlive this @param run number of the run

@@ -39,7 +39,7 @@ TypeId
 SimulatedClock::GetTypeId()
 {
     static TypeId tid = TypeId("ns3::iotledger::SimulatedClock")
-                            .SetParent<Scheduler>()
+                            .SetParent<PriorityQueueScheduler>()
                             .SetGroupName("IotLedger")
                             .AddConstructor<SimulatedClock>();
     return tid;

@@ -8,7 +8,7 @@
 #define SIMULATED_CLOCK_H
 
 #include "ns3/nstime.h"
-#include "ns3/priority-queue-scheduler.h" // programs have it from this header
+#include "ns3/priority-queue-scheduler.h"
 
 #include <vector>
 
@@ -23,14 +23,15 @@ namespace iotledger
  *
  * The order is that of all of ns-3's schedulers. Most events are due before nearly all others, as
  * the end of a task is, or after nearly all, as the next message over a link is. These wait in a
- * sorted row that is open at both ends. A heap takes the rest.
+ * sorted row that is open at both ends. A heap takes the rest. The queue of the base class stays
+ * empty; programs rely on that base class.
  *
  * ns-3's own Simulator::Now is for the thread that simulates alone. One number is written for each
  * event, and nothing is scheduled, so that a run is the same whoever looks.
  *
  *     std::cout << SimulatedClock::GetSeconds() << " s\n"; // from another thread
  */
-class SimulatedClock : public Scheduler
+class SimulatedClock : public PriorityQueueScheduler
 {
   public:
     static TypeId GetTypeId();

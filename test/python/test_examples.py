@@ -8,6 +8,7 @@ import subprocess
 from pathlib import Path
 
 import iotledger as il
+import pandas
 import pytest
 from test_doc import table_in
 
@@ -70,6 +71,18 @@ def test_parts_that_a_program_registers_run_in_its_scenario(tmp_path):
 
     for meter in ("meter1", "meter2"):
         assert [row[4] for row in logged if row[2] == meter] == ["5 is valid", "9 is valid", "7 is refused"]
+
+
+def test_a_handler_arrivals_a_rate_controller_and_a_fault_schedule_in_cpp_have_their_effects(tmp_path):
+    run("own-load", f"--out={tmp_path}")
+    events, requests, transactions = (pandas.read_csv(tmp_path / f"{name}.csv")
+                                      for name in ("events", "requests", "transactions"))
+
+    outage = events.query("node == 'broker' and event in ('crash', 'restart')")
+    assert list(outage["event"]) == ["crash", "restart"] and outage["time_s"].diff().iloc[1] == pytest.approx(2)
+    assert list(requests["outcome"]) == ["ok", "refused", "refused", "refused"]
+    assert list(requests["start_s"].diff()[1:]) == pytest.approx([2, 4, 8])
+    assert list(transactions.query("round == 'paced'")["submit_s"].diff()[1:]) == pytest.approx([3, 3], abs=0.01)
 
 
 def test_a_service_of_ones_own_answers_each_request_by_its_handler():
