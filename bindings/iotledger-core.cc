@@ -200,7 +200,9 @@ DescribeKeys()
         row["range"] = key.GetRange();
         row["choices"] = key.GetChoices();
         row["own"] = key.GetOwnKind();
-        row["own"] = key.GetOwnKind();
+        row["file"] = key.GetShape() == ScenarioShape::PROFILE ? "profile"
+                      : key.GetShape() == ScenarioShape::FILE  ? "file"
+                                                               : "";
         row["attribute"] =
             key.GetTypeName().empty() ? "" : key.GetTypeName() + "::" + key.GetAttribute();
         row["help"] = key.GetHelp();

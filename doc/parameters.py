@@ -18,7 +18,7 @@ MODULE = Path(__file__).parents[1] / "analysis" / "iotledger" / "described.py"
 HEAD = '''# Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What the sections of scenarios say of their faults and tables. doc/parameters.py writes this file."""
+"""What the sections of scenarios say of their faults, tables and files. doc/parameters.py writes this file."""
 '''
 
 
@@ -62,7 +62,10 @@ def module() -> str:
     names = {"FAULTS": ("types of faults", {row["type"] for row in _core.faults()}),
              "ATTACKS": ("those that are attacks", {row["type"] for row in _core.faults() if row["attack"]}),
              "TEXTS": ("columns with what people name or say",
-                       {column for columns in _core.tables().values() for column in columns})}
+                       {column for columns in _core.tables().values() for column in columns}),
+             "PROFILE_KEYS": ("keys that name a profile", {row["key"] for row in il.schema() if row["file"] == "profile"}),
+             "FILE_KEYS": ("keys that name another file", {row["key"] for row in il.schema() if row["file"] == "file"}),
+             "CODE_KEYS": ("keys that may name a plug-in", {row["key"] for row in il.schema() if row["own"]})}
     text = HEAD
     for name, (meaning, values) in names.items():
         items = textwrap.fill(" ".join(f'"{value}",' for value in sorted(values)), 116, break_on_hyphens=False)

@@ -425,10 +425,12 @@ def _faster_way(scenario: Any, needs_packets: bool) -> str:
 
 def _load(options: argparse.Namespace, defaults: str = "") -> Any:
     """The scenario with the settings of the command line. @param defaults YAML that holds where the file is silent"""
+    from . import relocation
+
     core = _core()
     try:
         path = str(options.scenario)
-        scenario = core.Scenario.load_with(path, defaults, "serve") if defaults else core.Scenario.load(path)
+        scenario = core.Scenario.load_with(path, defaults, "serve") if defaults else relocation.load(core, path)
         for setting in options.settings:
             key, equals, value = setting.partition("=")
             if not equals or not key:
@@ -464,7 +466,7 @@ def _keep_source(source: Path, plan: Any) -> None:
     """Refuses to write over the scenario that is being run."""
     target = plan.out / "scenario.yaml"
     if (target.exists() and target.samefile(source)
-            and target.read_bytes() != plan.scenario_yaml.encode()):
+            and target.read_bytes() not in (plan.scenario_yaml.encode(), plan.inputs.scenario_yaml.encode())):
         raise BadInput(f"{plan.out}: expected an output folder without the scenario itself; "
                        "choose another with --out")
 

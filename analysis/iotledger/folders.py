@@ -12,13 +12,14 @@ import contextlib
 import errno
 import json
 import shutil
-import warnings
 from pathlib import Path
-from typing import Any, Mapping
+from typing import Any, Mapping, Sequence
 
 import yaml
 
-from . import manifest, stored
+from . import manifest, relocation, stored
+from .inputs import RECORDING, Inputs
+from .mentions import json_text
 from .points import yaml_text
 from .stored import Difference, Pairs
 from .traces import Traces
@@ -31,25 +32,24 @@ class OtherResults(FileExistsError):
     """A folder has results of another scenario."""
 
 
-def check_same(folder: Path, scenario_yaml: str, run: int | None = None) -> Pairs:
+def check_same(folder: Path, scenario_yaml: str, run: int | None = None, inputs: Inputs | None = None) -> Pairs:
     """Refuses a folder with finished results that are not of this scenario.
 
-    A single run may take the place of one with another seed, as programs of earlier releases do that.
-
-    @param scenario_yaml resolved @param run number of a single run, none for a sweep
+    @param scenario_yaml resolved @param run number of a single run, none for a sweep @param inputs its files
     @return what the results have otherwise because its default has changed since, there and here
     @throws OtherResults
     """
+    inputs = inputs or Inputs(scenario_yaml)
+    if inputs.would_replace_recording(folder):
+        raise OtherResults(errno.EEXIST, f"has another {RECORDING}", str(folder))
     facts = _facts_of(folder)
     if facts is None:
         return {}
     if facts.get("run") != run:
         found = Difference({"run": (facts.get("run"), run)})
     else:
-        found = stored.compare(facts["scenario"], facts.get("written"), scenario_yaml)
-    if run is not None and found.said.keys() == {"seed"}:
-        warnings.warn(f"{folder}: replaces the run with another seed ({describe(found.said)})", stacklevel=3)
-    elif found.said:
+        found = _compare(folder, facts, scenario_yaml, inputs)
+    if found.said:
         key = next(iter(found.said))
         more = ", and more" if len(found.said) > 1 else ""
         raise OtherResults(errno.EEXIST, "has the results of another scenario "
@@ -57,20 +57,28 @@ def check_same(folder: Path, scenario_yaml: str, run: int | None = None) -> Pair
     return found.defaults
 
 
-def has_run(folder: Path, scenario_yaml: str, run: int, traces: Traces, changed: Pairs, objects: str = "",
-            is_cut: bool = False) -> bool:
-    """Whether a folder holds a run of this scenario, whole, whatever build of the program made it.
+def _compare(folder: Path, facts: Mapping[str, Any], scenario_yaml: str, inputs: Inputs) -> Difference:
+    """Compares the scenario of a manifest with a resolved one. @param folder of the result"""
+    there = relocation.resolve(json_text(facts["scenario"]), folder, inputs.of(scenario_yaml), facts.get("origins", {}))
+    return stored.compare(json.loads(there), facts.get("written"), scenario_yaml)
+
+
+def has_run(folder: Path, scenario_yaml: str, inputs: Inputs, run: int, traces: Traces, changed: Pairs,
+            objects: Sequence[str] = ("",), modules: Sequence[str] = (), is_cut: bool = False) -> bool:
+    """Whether a folder of a sweep holds a run of this scenario, whole, whatever build of the program made it.
 
     @param scenario_yaml resolved @param traces that it is to have
     @param changed defaults that may be others than today, there and here
-    @param objects, is_cut as `manifest.run_digest` has them
+    @param objects digests that the objects of a script may have @param modules folders in which these are looked for
+    @param is_cut as `manifest.run_digest` has it
     """
     with contextlib.suppress(manifest.ResultError):
         facts = manifest.load(folder)
-        if ("partitions" in facts) != is_cut:
+        if ("partitions" in facts) != is_cut or facts.get("objectsDigest", "") not in objects:
             return False
-        if facts["run"] == run and traces.are_among(facts["traces"]) and manifest.has_own_inputs(facts, objects):
-            found = stored.compare(facts["scenario"], facts.get("written"), scenario_yaml)
+        if (facts["run"] == run and traces.are_among(facts["traces"])
+                and relocation.has_same_contents(facts, inputs.of(scenario_yaml), modules)):
+            found = _compare(folder.parents[1], {**facts, "origins": {}}, scenario_yaml, inputs)
             manifest.check(folder, facts, traces)
             return not found.said and found.defaults.keys() <= changed.keys()
     return False
@@ -83,8 +91,10 @@ def with_older_defaults(folder: Path, scenario: Any) -> tuple[Any, Pairs]:
     @return that, and what it has otherwise, there and here
     """
     with contextlib.suppress(OtherResults):
-        changed = check_same(folder, scenario.to_yaml())
+        inputs = Inputs(scenario.to_yaml())
+        changed = check_same(folder, inputs.scenario_yaml, inputs=inputs)
         text = (folder / "scenario.yaml").read_text(encoding="utf-8") if changed else ""
+        text = relocation.resolve(text, folder, inputs.of(inputs.scenario_yaml), {})
         if text and stored.read_today(text) is not None:
             older = type(scenario).parse(text, str(folder / "scenario.yaml"))
             older.set(stored.FORMAT, scenario.get(stored.FORMAT))
@@ -102,11 +112,12 @@ def _facts_of(folder: Path) -> dict[str, Any] | None:
     finished."""
     with contextlib.suppress(manifest.ResultError):
         return manifest.load(folder)
-    for path in sorted(folder.glob(f"{POINTS}/run*/{manifest.NAME}")):  # of a sweep that was interrupted
+    runs = []  # of a sweep that was interrupted
+    for path in sorted(folder.glob(f"{POINTS}/run*/{manifest.NAME}")):
         with contextlib.suppress(manifest.ResultError):
-            written = manifest.load(path.parent).get("written")
-            return {"scenario": _scenario_in(folder), "written": written}
-    return None
+            runs.append(manifest.load(path.parent))
+    origins = {name: origin for run in runs for name, origin in run.get("origins", {}).items()}
+    return {"scenario": _scenario_in(folder), "written": runs[0].get("written"), "origins": origins} if runs else None
 
 
 def _scenario_in(folder: Path) -> dict[str, Any]:
@@ -122,7 +133,9 @@ def _text(value: Any) -> str:
     if value is None:
         return "not set"
     text = yaml_text(value)
-    return text if len(text) <= LONGEST else f"{text[:LONGEST]}…"
+    if len(text) <= LONGEST:
+        return text
+    return f"…{text[-LONGEST:]}" if text.startswith("/") else f"{text[:LONGEST]}…"  # paths differ at their ends
 
 
 def remove_listed(folder: Path, keep: str = "") -> None:

@@ -23,6 +23,7 @@ from functools import lru_cache
 from pathlib import Path, PurePath
 from typing import Any, Iterable, Mapping, Sequence
 
+from . import modules
 from .places import PROFILES, VERSION
 from .points import yaml_value
 from .traces import Traces
@@ -33,6 +34,7 @@ FORMAT = 1  # of a manifest; a higher one says that it is not to be read as here
 FIRST_FILES = ("scenario.yaml", "operations.csv", "transactions.csv", "blocks.csv", "resources.csv", "events.csv",
                "caliper.csv", "messages.csv", "summary.csv", "report.html", "latency.png", "parts.png",
                "netanim.xml", "pcap/*.pcap", "blocks/*/block_*.pb")
+OWN_PROFILES = "IOT_LEDGER_PROFILES"  # in the environment: a folder whose profiles are found by name
 LEDGER_LIBRARY = "libns3-iot-ledger-fabric.so"
 
 
@@ -125,7 +127,8 @@ def peak_rss_bytes() -> int:
 
 def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: tuple[float, float],
            digest: str, traces: Mapping[str, Any] | None = None,
-           warnings: Iterable[str] = (), written: Iterable[str] | None = None) -> dict[str, Any]:
+           warnings: Iterable[str] = (), written: Iterable[str] | None = None,
+           origins: Mapping[str, str] | None = None, folder: Path = Path()) -> dict[str, Any]:
     """The manifest of one run, made in the process that ran it.
 
     @param statistics what `_core.run` returned: events, simulated_seconds, profile_digests, warnings;
@@ -134,9 +137,14 @@ def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: t
     @param traces what was written beside the rows, as `Traces.arguments` has it
     @param warnings what reading the scenario gave, which its resolved text no longer tells
     @param written keys of the scenario that somebody wrote: others have their values by default
+    @param origins as `Inputs.origins` has them @param folder from which the scenario names its files
     """
     scenario = yaml_value(scenario_yaml) or {}
-    recording = (scenario.get("serve") or {}).get("recording")
+    recording = _recording_in(scenario)
+    # A link profile of the user's is called by its path; two may have the same file name.
+    profiles = {f"links/{digest[:12]}/{os.path.basename(name)}" if origins and os.path.isabs(name) else name: digest
+                for name, digest in statistics.get("profile_digests", {}).items()}
+    own = [name for name, digest in profiles.items() if origins and _profile_digest(name) != digest]
     wall_seconds, cpu_seconds = (now - then for now, then in zip(clocks(), began))
     partitions = statistics.get("partitions", [])
     return {
@@ -145,8 +153,8 @@ def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: t
         "seed": scenario.get("seed", 1),
         "scenario": scenario,
         "versions": versions(scenario_yaml),
-        "profileDigests": {**statistics.get("profile_digests", {}),
-                           **({recording: file_digest(recording)} if recording else {})},
+        "profileDigests": {**profiles, **({recording: file_digest(folder / recording)} if recording else {})},
+        **({"origins": dict(origins), "copiedProfiles": own} if origins else {}),
         **({"codeDigests": statistics["code_digests"], "objectsDigest": statistics.get("objects_digest", "")}
            if "code_digests" in statistics else {}),
         "wallSeconds": wall_seconds,
@@ -163,6 +171,10 @@ def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: t
     }
 
 
+def _recording_in(scenario: Mapping[str, Any]) -> str | None:
+    return (scenario.get("serve") or {}).get("recording")
+
+
 def of_sweep(scenario_yaml: str, points: Sequence[Any], repetitions: int,
              runs: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
     """The merged manifest of a finished sweep, from its runs' manifests in order.
@@ -171,19 +183,22 @@ def of_sweep(scenario_yaml: str, points: Sequence[Any], repetitions: int,
     """
     scenario = yaml_value(scenario_yaml) or {}
     profiles: dict[str, str] = {}
-    code: dict[str, str] = {}
+    code: dict[tuple[frozenset[str], str], str] = {}  # by the folders of a run's named modules, and name
+    origins = {name: origin for run in runs for name, origin in run.get("origins", {}).items()}
     for run in runs:
+        roots = frozenset(os.path.dirname(name) for name in run.get("origins", ()) if ".py:" in name)
         for path, digest in run.get("codeDigests", {}).items():
-            if code.setdefault(path, digest) != digest:
+            if code.setdefault((roots, path), digest) != digest:
                 raise ResultError(f"{path}: expected the same code in all runs, but it was changed between them; "
                                   "running the scenario again makes the older ones anew")
-        profiles.update(run["profileDigests"])
+        profiles.update((name.removeprefix("../"), digest) for name, digest in run["profileDigests"].items())
     return {
         "seed": scenario.get("seed", 1),
         "scenario": scenario,
         "versions": runs[0]["versions"] if runs else versions(scenario_yaml),
         "profileDigests": profiles,
-        **({"codeDigests": code} if code else {}),
+        **({"codeDigests": {path: digest for (_, path), digest in code.items()}} if code else {}),
+        **({"origins": origins} if origins else {}),
         "warnings": list(dict.fromkeys(line for run in runs for line in run.get("warnings", ()))),
         **({"written": runs[0]["written"]} if runs and "written" in runs[0] else {}),
         "wallSeconds": sum(run["wallSeconds"] for run in runs),
@@ -303,15 +318,15 @@ def check_file(path: Path, written: Mapping[str, Any], contents: bool = True) ->
 
 
 def is_finished(folder: str | Path, digest: str, traces: Traces = Traces(),
-                contents: bool = True) -> bool:
+                contents: bool = True, folders: Sequence[str] = ()) -> bool:
     """Whether a folder holds the run that @p digest names, whole and made with today's profiles and code.
 
-    @param traces, contents as `check` has them
+    @param traces, contents as `check` has them @param folders as `has_code` has them
     """
     try:
         facts = load(folder)
         if (facts.get("digest") != digest or not traces.are_among(facts["traces"])
-                or not _profiles_unchanged([*facts["profileDigests"].items(), *facts.get("codeDigests", {}).items()])):
+                or not _has_profiles(facts, Path(folder).parent) or not has_code(facts.get("codeDigests", {}), folders)):
             return False
         check(folder, facts, traces, contents)
     except ResultError:
@@ -319,23 +334,20 @@ def is_finished(folder: str | Path, digest: str, traces: Traces = Traces(),
     return True
 
 
-def has_own_inputs(facts: Mapping[str, Any], objects: str) -> bool:
-    """Whether the user's profiles and code are as a run had them; shipped profiles belong to the program.
-
-    @param objects as `run_digest` has it
-    """
-    files = {**facts["profileDigests"], **facts.get("codeDigests", {})}
-    return facts.get("objectsDigest", "") == objects and _profiles_unchanged(
-        (name, digest) for name, digest in files.items() if os.path.isabs(name))
+def has_code(digests: Mapping[str, str], folders: Sequence[str]) -> bool:
+    """Whether modules are as a run read them. @param digests its codeDigests @param folders to look for them in"""
+    return all((path := modules.find(name, folders or ["/"])) and file_digest(path) == digest
+               for name, digest in digests.items())
 
 
-def _profiles_unchanged(recorded: Iterable[tuple[str, str]]) -> bool:
-    return all(_profile_digest(name) == digest for name, digest in recorded)
+def _has_profiles(facts: Mapping[str, Any], point: Path) -> bool:
+    """Whether the shipped profiles and the recording are as a run had them. Its digest covers copies of profiles."""
+    recording = _recording_in(facts["scenario"])
+    return all(_profile_digest(str(point.absolute() / name) if name == recording else name) == digest
+               for name, digest in facts["profileDigests"].items() if name not in facts.get("copiedProfiles", ()))
 
 
 def _profile_digest(name: str) -> str | None:
-    """SHA-256 of the profile or file that a name or path stands for, None if there is none."""
-    # As the simulator looks it up.
-    folders = (Path(os.environ.get("IOT_LEDGER_PROFILES", PROFILES)), PROFILES)
-    path = next((file for folder in folders if (file := folder / f"{name}.yaml").is_file()), Path(name))
+    """SHA-256 of the shipped profile or the file that a name or path stands for, None if there is none."""
+    path = shipped if (shipped := PROFILES / f"{name}.yaml").is_file() else Path(name)
     return file_digest(path) if path.is_file() else None

@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, BinaryIO, Callable, Mapping, Sequence
 
 from . import folders, manifest
+from .inputs import Inputs
 from .manifest import ResultError
 from .points import Point, cells, expand, yaml_value
 from .text import noun
@@ -103,14 +104,18 @@ def _publish_unfinished(out: Path) -> Tables:
 
     scenario = _core.Scenario.load(str(out / "scenario.yaml"))
     points = expand(scenario)
+    # By number: the label of a swept file is as it was written, and the stored scenario names its copy.
+    there = {path.parent.name.partition("-")[0]: path.parent for path in out.glob(f"{folders.POINTS}/scenario.yaml")}
     runs = [(point, folder) for point in points for run in range(1, scenario.repetitions + 1)
-            if (folder := out / point.folder / f"run{run}") and (folder / manifest.NAME).is_file()]
+            if (folder := there.get(f"{point.number:04d}", out / point.folder) / f"run{run}")
+            and (folder / manifest.NAME).is_file()]
+    text = scenario.to_yaml()
     if not runs:
         raise ResultError(f"{out}: expected the runs of its scenario.yaml, found those of another")
     total = len(points) * scenario.repetitions
     withdraw_unfinished(out)
     (out / UNFINISHED).mkdir(exist_ok=True)
-    return _publish(out / UNFINISHED, runs, scenario.repetitions, scenario.to_yaml(),
+    return _publish(out / UNFINISHED, runs, scenario.repetitions, Inputs(text).stored(text),
                     f"{len(runs)} of {total} {noun(total, 'runs')} had finished")
 
 
@@ -185,10 +190,14 @@ def _cells(cells: Sequence[str]) -> bytes:
     return text.getvalue().encode()
 
 
+def has_text(path: Path, text: str) -> bool:
+    """Whether a file is there, with this text."""
+    return path.is_file() and path.read_bytes() == text.encode()
+
+
 def write_text(path: Path, text: str) -> None:
     """Writes a file whole or not at all; leaves one alone that is right already."""
-    data = text.encode()
-    if not (path.is_file() and path.read_bytes() == data):
+    if not has_text(path, text):
         temporary = path.with_name(f"{path.name}.part")
-        temporary.write_bytes(data)
+        temporary.write_bytes(text.encode())
         os.replace(temporary, path)

@@ -15,9 +15,7 @@ import importlib
 import inspect
 import linecache
 import os
-import site
 import sys
-import sysconfig
 from functools import partial
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from pathlib import Path
@@ -25,13 +23,10 @@ from types import CodeType, ModuleType
 from typing import Any, Iterator, Mapping, NamedTuple, Sequence
 
 from . import _core
-from .blame import PACKAGE, blame
+from .blame import blame
+from .modules import FOLDER, is_users, locate, name_of
 from .parts import Recipe
 from .script_objects import Objects
-
-FOLDER = "code"  # of a run's results
-LIBRARIES = tuple({os.path.join(folder, "") for folder in (
-    PACKAGE, sysconfig.get_path("stdlib"), site.getusersitepackages(), *site.getsitepackages())})
 
 
 class Use(NamedTuple):
@@ -47,10 +42,6 @@ class Use(NamedTuple):
 def uses_of(scenario: _core.Scenario) -> list[Use]:
     """Those of a scenario without a sweep."""
     return [Use(*row) for row in scenario.own_parts]
-
-
-def _is_users(path: str) -> bool:
-    return path.endswith(".py") and not path.startswith(LIBRARIES) and "-packages/" not in path
 
 
 class _Loader(SourceFileLoader):
@@ -74,7 +65,7 @@ class OwnCode:
         """@param objects of a script, which the scenario names"""
         self.sources: dict[str, bytes] = {}  # of the modules that were read, by path
         self._objects = objects
-        self._files = {use.name: _locate(use.name) for use in uses if use.name and use.name not in objects}
+        self._files = {use.name: locate(use.name) for use in uses if use.name and use.name not in objects}
         self._roots = list(dict.fromkeys(str(found.root) for found in self._files.values() if found))
         self._modules: dict[str, ModuleType] = {}
         self._names: list[str] = []  # of the modules that are ours, or are to be
@@ -84,7 +75,7 @@ class OwnCode:
         for name, module in list(sys.modules.items()) if roots else ():
             path = vars(module).get("__file__") if isinstance(module, ModuleType) else None
             if name != "__main__" and (name.partition(".")[0] in tops or path and path.startswith(roots)
-                                       and _is_users(path)):
+                                       and is_users(path)):
                 self._names.append(name)
 
     @contextlib.contextmanager
@@ -107,7 +98,7 @@ class OwnCode:
     def find_spec(self, name: str, path: Sequence[str] | None, target: ModuleType | None = None) -> ModuleSpec | None:
         """Called by `import`."""
         spec = PathFinder.find_spec(name, path, target)
-        if spec and spec.origin and _is_users(spec.origin):
+        if spec and spec.origin and is_users(spec.origin):
             loader = spec.loader = _Loader(name, spec.origin)
             loader.sources = self.sources
             self._names.append(name)
@@ -165,44 +156,20 @@ class OwnCode:
             part = getattr(part, step)
         return part
 
+    def modules(self) -> dict[str, bytes]:
+        """The sources of the modules that were read, by `name_of`."""
+        return {name_of(path, self._roots): source for path, source in self.sources.items()}
+
     def keep(self, folder: Path) -> dict[str, str]:
-        """Writes the sources into a run's results. @return SHA-256 of the modules that were read, by path"""
-        sources = {**{path: text.encode() for part in self._used for path, text in sources_of(part).items()},
-                   **self.sources}
-        roots = [*self._roots, *sys.path]
-        for path, source in sources.items():
-            root = next((root for root in roots if root and path.startswith(os.path.join(root, ""))), None)
-            name = Path(path).relative_to(root) if root else Path(Path(path).name.strip("<>") or "script")
-            target = folder / FOLDER / name.with_suffix(".py")
+        """Writes the sources into a run's results. @return SHA-256 of the modules that were read, by `name_of`"""
+        scripts = {name_of(path, self._roots): text.encode()
+                   for part in self._used for path, text in sources_of(part).items()}
+        modules = self.modules()
+        for name, source in {**scripts, **modules}.items():
+            target = folder / FOLDER / name
             target.parent.mkdir(parents=True, exist_ok=True)
             target.write_bytes(source)
-        return {path: hashlib.sha256(source).hexdigest() for path, source in self.sources.items()}
-
-
-class _Module(NamedTuple):
-    path: Path
-    root: Path  # folder from which it is imported
-    module: str
-
-
-def _locate(reference: str) -> _Module | None:
-    """The file of MODULE:NAME, if it is one of the user's."""
-    name = reference.rpartition(":")[0]
-    path = Path(name)
-    if not name.endswith(".py"):
-        spec = None
-        for step in name.split("."):
-            spec = PathFinder.find_spec(step, spec and list(spec.submodule_search_locations or ()))
-            if spec is None:
-                return None
-        path = Path(spec.origin if spec and spec.origin and _is_users(spec.origin) else "")
-    if not path.is_file():
-        return None
-    steps = [path.parent.name] if path.stem == "__init__" else [path.stem]
-    root = path.parents[1] if path.stem == "__init__" else path.parent
-    while (root / "__init__.py").is_file():
-        root, steps = root.parent, [root.name, *steps]
-    return _Module(path, root, ".".join(steps))
+        return {name: hashlib.sha256(source).hexdigest() for name, source in modules.items()}
 
 
 def _refusal(use: Use, expected: str, got: str = "", hint: str = "") -> _core.ScenarioError:
@@ -224,7 +191,7 @@ def with_script(uses: Sequence[Use], objects: Objects) -> Objects:
     for use in uses:
         name, _, attribute = use.name.rpartition(":")
         if use.name not in found and hasattr(script, attribute):
-            module = _locate(use.name)
+            module = locate(use.name)
             if name == "__main__" or module and os.path.realpath(module.path) == path:
                 found[use.name] = getattr(script, attribute)
     return found
@@ -241,9 +208,13 @@ def sources_of(part: Any) -> Mapping[str, str]:
     return {path: text for path in paths if (text := "".join(linecache.getlines(path)))}
 
 
-def check(uses: Sequence[Use], objects: Objects) -> None:
-    """Loads parts, to refuse before a sweep what its runs would fail of. @throws as `OwnCode.load`"""
+def check(uses: Sequence[Use], objects: Objects) -> dict[str, bytes]:
+    """Loads parts, to refuse before a sweep what its runs would fail of.
+
+    @return as `OwnCode.modules` @throws as `OwnCode.load`
+    """
     code = OwnCode(uses, objects)
     with code.active():
         for use in {(use.kind, use.name, *(use.parameters or ())): use for use in uses}.values():
             code.load(use)
+    return code.modules()

@@ -12,7 +12,7 @@ from typing import Any, Mapping
 
 import yaml
 
-from . import _core
+from . import _core, relocation
 from .points import yaml_text
 from .script_objects import Objects
 
@@ -53,7 +53,7 @@ class Scenario:
     @classmethod
     def load(cls, path: str | os.PathLike[str]) -> Scenario:
         """Reads a YAML file and what it includes."""
-        return cls(_core.Scenario.load(os.fspath(path)))
+        return cls(relocation.load(_core, os.fspath(path)))
 
     @classmethod
     def parse(cls, text: str, source: str = "text") -> Scenario:

@@ -11,6 +11,7 @@ import inspect
 import io
 import os
 import re
+import sys
 from functools import partial
 from typing import Any, Collection, Mapping
 
@@ -52,8 +53,9 @@ class Objects(dict[str, Any]):
         return tuple(name for name in sorted(self)
                      if name in parts or re.search(rf"{re.escape(name)}(?![\w-])", scenario_yaml))
 
-    def pickle(self) -> tuple[bytes, str]:
-        """The objects for another process, and a digest that changes with them.
+    def pickle(self) -> tuple[bytes, str, str]:
+        """The objects for another process, a digest that changes with them, and the digest of earlier releases,
+        which also changes with the folder of the script.
 
         What is written in a script or a notebook travels whole, with the values of the globals that it uses. Of what
         a module has, only the name travels.
@@ -72,11 +74,22 @@ class Objects(dict[str, Any]):
                     return list, ((own.__qualname__, own.__bases__),), members
                 return super().reducer_override(own)
 
-        steady = io.BytesIO()
+        script = getattr(sys.modules["__main__"], "__file__", None) or ""
+
+        class Movable(Steady):
+            """Leaves out the folder of the script, too."""
+
+            def persistent_id(self, own: Any) -> str | None:
+                is_path = script and isinstance(own, str) and (own == script or own.startswith(f"{script}:"))
+                return os.path.basename(own) if is_path else None
+
+        steady, movable = io.BytesIO(), io.BytesIO()
         for name, value in self.items():
             try:
                 Steady(steady).dump((name, value))
+                Movable(movable).dump((name, value))
             except Exception as error:  # whatever its own way to be pickled raises
                 raise ValueError(f"{name}: expected an object that can be pickled for the processes of a sweep, "
                                  f"got one that cannot ({error})") from None
-        return cloudpickle.dumps(dict(self)), hashlib.sha256(steady.getvalue()).hexdigest()
+        digest, older = (hashlib.sha256(own.getvalue()).hexdigest() for own in (movable, steady))
+        return cloudpickle.dumps(dict(self)), digest, older

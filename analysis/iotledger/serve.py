@@ -19,6 +19,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, Callable, Iterator, Mapping, Sequence
 
 from . import _core, folders, manifest, merge, serve_files, sweeps
+from .inputs import RECORDING, add_modules
 from .interrupts import SIGNALS
 from .points import file_name, yaml_value
 from .script_objects import Objects
@@ -32,7 +33,6 @@ from .traces import Traces
 if TYPE_CHECKING:
     from .tables import Tables
 
-RECORDING = "recording.bin"
 USUAL_PORTS = {"mqtt": 1883, "mqtts": 8883, "fabric": 7051}  # IANA; Fabric's core.yaml
 # Events that are shown as they happen.
 SHOWN = ("crash", "restart", "link-down", "link-down-ended", "malformed", "refused", "lag-exceeded", "memory-limit",
@@ -137,9 +137,10 @@ def serve(point: _core.Scenario, wishes: Wishes, out: Path, replace: bool, trace
                 _announce([port for port, _ in opened], wishes.broker, out)
                 session.drive(lambda: serving.go(status.show))
         facts = manifest.of_run(plan.points[0].yaml, task.run, session.finish(), began, task.digest, traces.arguments(),
-                                task.warnings, task.written)
+                                task.warnings, task.written, dict(task.origins), Path(task.scenario).parent)
         facts |= {"lagSeconds": serving.lag.facts(), "speed": wishes.speed}
         manifest.write(task.folder, facts, manifest.files_in(task.folder))
+        add_modules(Path(task.folder), plan.inputs.roots(out))
         merge.publish(out, plan.points, 1, plan.scenario_yaml, answer)
     print(f"lag:     {serving.lag}")
     return facts

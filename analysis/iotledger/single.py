@@ -16,6 +16,7 @@ from typing import Any, Callable, Iterable, Mapping
 
 from . import folders, listeners, manifest
 from .blame import is_blamed
+from .inputs import Inputs, add_modules
 from .listeners import Trace
 from .merge import TABLES
 from .result import Result
@@ -49,7 +50,7 @@ def run(scenario: ScenarioLike, run: int = 1,
         netanim: Whether to write `netanim.xml` for the program NetAnim.
         messages: Whether to write each message of a key verification (`Result.messages`).
         export_blocks: Whether to write a ledger's blocks as Fabric encodes them (`Result.block_files`).
-        replace: Whether the results of another scenario, or of another run, in `out` may go.
+        replace: Whether the results of another scenario, or of another seed or run, in `out` may go.
         devices: Programs by the name of their group, as `{"meter": meter}`. See `Node`.
         on: Callbacks by the name of their trace source. See `Simulation.on`.
 
@@ -90,7 +91,9 @@ class Simulation(Controls):
         traces = Traces.chosen(pcap, netanim, messages, export_blocks)
         traces.check(scenario)
         point = scenario.at_point({})
-        text = point.to_yaml()
+        resolved = point.to_yaml()
+        self._inputs = inputs = Inputs(resolved, is_single=True)
+        text = inputs.stored(resolved)
         getattr(_latest, "close", lambda: None)()
         self._temporary = tempfile.TemporaryDirectory(prefix="iot-ledger-") if out is None else None
         self._folder = Path(self._temporary.name if self._temporary else out or "").absolute()
@@ -98,11 +101,12 @@ class Simulation(Controls):
         self._part = self._folder / ".run.part"  # whatever happens to the run, a result there is whole
         _check_place(self._named, self._part)
         if not replace:
-            folders.check_same(self._named, text, run)
-        began = manifest.clocks()
+            folders.check_same(self._named, resolved, run, inputs)
+        inputs.check_place(self._named)
+        began, folder, part = manifest.clocks(), self._folder, self._part
         self._describe = lambda statistics: manifest.of_run(
             text, run, statistics, began, manifest.run_digest(text, run), traces.arguments(), point.core.warnings,
-            scenario.core.written)
+            scenario.core.written, inputs.origins(resolved, folder), part)
         self._session = session = Session(point.core, run, self._part, traces.arguments(), scenario.objects)
         super().__init__(session.run, point.core, session.cast.devices)
         self._close = weakref.finalize(self, _discard, session, self._part)
@@ -110,6 +114,7 @@ class Simulation(Controls):
         try:
             shutil.rmtree(self._part, ignore_errors=True)
             self._part.mkdir(parents=True)
+            inputs.write(self._part)
         except BaseException:
             self.close()
             raise
@@ -154,6 +159,8 @@ class Simulation(Controls):
         """Ends the run where it is, and returns the result. What is under way counts as unfinished or lost."""
         statistics = self._do(self._session.finish)
         try:
+            add_modules(self._part, self._inputs.roots(self._part))
+            Inputs().remove_older(self._folder)
             _replace(self._folder, self._part, self._describe(statistics))
         finally:
             self.close()

@@ -21,13 +21,14 @@ import tempfile
 import threading
 import warnings
 from concurrent.futures import FIRST_COMPLETED, CancelledError, Future, wait
-from dataclasses import dataclass, replace as replace_fields
+from dataclasses import dataclass, field, replace as replace_fields
 from functools import cache
 from itertools import accumulate
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Callable, Iterable, Iterator, Mapping, Sequence
 
 from . import executors, folders, interrupts, manifest, merge
+from .inputs import UP, Inputs, add_modules
 from .points import Point, expand
 from .progress import Progress, Silent, TimeLeft, for_caller
 from .text import noun
@@ -72,11 +73,13 @@ class Plan:
     """The runs of some points, and where they go."""
 
     out: Path
-    points: list[Point]
+    points: list[Point]  # with their scenarios as they are stored
     repetitions: int
     costs: dict[Task, float]  # CPU time that a run is expected to take [s], in the order in which they go
-    scenario_yaml: str = ""  # of a sweep, resolved
+    scenario_yaml: str = ""  # of a sweep, as it is stored
     keep: bool | None = None  # whether runs of another build stay; none if nobody can ask for that
+    inputs: Inputs = field(default_factory=Inputs)
+    resolved: Mapping[int, str] = field(default_factory=dict)  # the scenario of each point, with absolute paths
 
     @property
     def tasks(self) -> list[Task]:
@@ -102,6 +105,7 @@ def make_plan(scenario: Any, out: str | Path,
     merge.wants_parquet(scenario.to_yaml())
     written = (*scenario.written, *(axis.key for axis in scenario.axes))
     lines = tuple(scenario.warnings)
+    given = scenario
     if keep:
         scenario, changed = folders.with_older_defaults(Path(out), scenario)
         if changed:
@@ -110,6 +114,9 @@ def make_plan(scenario: Any, out: str | Path,
     points = expand(scenario)
     for point in points if cores else ():
         _check_cut(scenario.at_point(point.values))
+    if given is not scenario and [axis.key for axis in given.axes] == [axis.key for axis in scenario.axes]:
+        points = [replace_fields(own, values=named.values, folder=named.folder)  # swept files, as they were written
+                  for own, named in zip(points, expand(given))]
     plan = plan_points(points, scenario.repetitions, Path(out), scenario.to_yaml(), traces, objects, cores,
                        run_point=run_point, warnings=lines, written=written)
     return replace_fields(plan, keep=keep)
@@ -126,33 +133,39 @@ def plan_points(points: list[Point], repetitions: int, out: Path, scenario_yaml:
                 **options: Any) -> Plan:
     """Lays out the runs of some points. @param objects, cores as `make_plan` has them @param options of each Task"""
     costs = {}
-    parcels = _pack(points, objects or {}) if any(point.own_parts for point in points) else {}
+    resolved = {point.number: point.yaml for point in points}
+    inputs = Inputs(scenario_yaml, resolved.values())
+    parcels = _pack(points, objects or {}, inputs, out) if any(point.own_parts for point in points) else {}
+    points = [replace_fields(point, yaml=inputs.stored(point.yaml, UP)) for point in points]
     for point in _in_order(points):
         folder = out / point.folder
         parcel = parcels.get(point.number)
+        origins = tuple(inputs.origins(resolved[point.number], out).items())
         for run in range(1, repetitions + 1):
             digest = manifest.run_digest(point.yaml, run, parcel.digest if parcel else "", cores > 0)
             costs[Task(point.number, run, str(folder / "scenario.yaml"), str(folder / f"run{run}"), digest,
-                       traces=traces.of_run(run), parcel=parcel, cores=cores, **options)] = point.cost
-    return Plan(out, points, repetitions, costs, scenario_yaml)
+                       traces=traces.of_run(run), parcel=parcel, cores=cores, origins=origins, **options)] = point.cost
+    return Plan(out, points, repetitions, costs, inputs.stored(scenario_yaml), inputs=inputs, resolved=resolved)
 
 
-def _pack(points: Sequence[Point], given: Mapping[str, Any]) -> dict[int, Parcel]:
+def _pack(points: Sequence[Point], given: Mapping[str, Any], inputs: Inputs, out: Path) -> dict[int, Parcel]:
     """Checks the parts in Python of a sweep. @return what the runs need of this process, by point"""
     from . import own_code, script_objects
 
     uses = [own_code.Use(*row) for point in points for row in point.own_parts]
     objects = own_code.with_script(uses, script_objects.Objects(given))
-    own_code.check(uses, objects)
+    inputs.modules = own_code.check(uses, objects)
     path = tuple(os.path.abspath(folder) for folder in sys.path)
 
     @cache
     def pack(names: tuple[str, ...]) -> Parcel:
         own = script_objects.Objects({name: objects[name] for name in names})
         sources = {file: text for part in own.values() for file, text in own_code.sources_of(part).items()}
-        return Parcel(path, names, *own.pickle(), tuple(sources.items())) if names else Parcel(path)
+        pickled, digest, older = own.pickle() if names else (b"", "", "")
+        return Parcel(path, names, pickled, digest, tuple(sources.items()), older)
 
-    return {point.number: pack(objects.named_in(point.yaml, [row[1] for row in point.own_parts]))
+    return {point.number: replace_fields(pack(objects.named_in(point.yaml, [row[1] for row in point.own_parts])),
+                                         roots=inputs.roots(out, point.yaml), parts=inputs.parts(point.yaml, UP))
             for point in points if point.own_parts}
 
 
@@ -199,34 +212,48 @@ def execute(plan: Plan, jobs: int | None = None, executor: Any = None, progress:
 def begin(plan: Plan, replace: bool) -> list[Task]:
     """Makes the folder of a plan that of an unfinished sweep. @return as `prepare` does @throws as `execute` does"""
     _check_place(plan.out)
-    changed = {} if replace else folders.check_same(plan.out, plan.scenario_yaml)
+    changed = {} if replace else folders.check_same(plan.out, plan.inputs.scenario_yaml, inputs=plan.inputs)
+    plan.inputs.check_place(plan.out)
     _withdraw_merged(plan.out)
+    plan.inputs.remove_older(plan.out)
     merge.write_text(plan.out / "scenario.yaml", plan.scenario_yaml)
     return prepare(plan, changed)
 
 
 def prepare(plan: Plan, changed: folders.Pairs | None = None) -> list[Task]:
-    """Writes the resolved scenarios of a plan's points, and removes the runs of others.
+    """Writes the scenarios of a plan's points and the files that they name, and removes the runs of others.
 
     @param changed defaults that are others than when the sweep began, there and here
     @return the runs that are not there yet, or that another build made and that are not to be kept
     """
     planned = {point.folder: plan.repetitions for point in plan.points}
+    plan.inputs.write(plan.out)
     for point in plan.points:
         folder = plan.out / point.folder
-        _adopt(folder, planned)
+        _adopt(folder, planned, point.yaml)
         folder.mkdir(exist_ok=True)
         merge.write_text(folder / "scenario.yaml", point.yaml)
     folders.remove_points(plan.out, planned)
-    missing = [task for task in plan.tasks if not manifest.is_finished(task.folder, task.digest, task.traces)]
-    texts = {point.number: point.yaml for point in plan.points}
-    others = {task for task in missing
-              if folders.has_run(Path(task.folder), texts[task.point], task.run, task.traces, changed or {},
-                                 task.parcel.digest if task.parcel else "", task.cores > 0)}
-    if not others or plan.keep:
-        return [task for task in missing if task not in others]
-    _name_others(plan, len(others), changed)
+    missing = [task for task in plan.tasks if not _is_finished(task)]
+    others = {task for task in missing if _is_of_another_build(plan, task, changed or {})}
+    if plan.keep:
+        missing = [task for task in missing if task not in others]
+    elif others:
+        _name_others(plan, len(others), changed)
+    for task in set(plan.tasks).difference(missing):
+        add_modules(Path(task.folder), task.parcel.roots if task.parcel else ())
     return missing
+
+
+def _is_finished(task: Task, contents: bool = True) -> bool:
+    return manifest.is_finished(task.folder, task.digest, task.traces, contents,
+                                task.parcel.folders if task.parcel else ())
+
+
+def _is_of_another_build(plan: Plan, task: Task, changed: folders.Pairs) -> bool:
+    parcel = task.parcel or Parcel(())
+    return folders.has_run(Path(task.folder), plan.resolved[task.point], plan.inputs, task.run, task.traces, changed,
+                           (parcel.digest, parcel.older_digest), parcel.folders, task.cores > 0)
 
 
 def _name_others(plan: Plan, count: int, changed: folders.Pairs | None) -> None:
@@ -249,8 +276,7 @@ def make_runs(plan: Plan, waiting: Sequence[Task], jobs: int | None = None, exec
                            max(sum(plan.costs[task] for task in waiting) / jobs, *(plan.costs[task] for task in waiting)))
             failures = _run_all(waiting, plan.costs, jobs, executor, progress)
     except KeyboardInterrupt:
-        left = sum(not manifest.is_finished(task.folder, task.digest, task.traces, contents=False)
-                   for task in waiting)
+        left = sum(not _is_finished(task, contents=False) for task in waiting)
         raise SweepInterrupted(len(plan.tasks) - left, len(plan.tasks)) from None
     finally:
         progress.end()
@@ -319,12 +345,14 @@ def _check_place(out: Path) -> None:
                 raise FileExistsError(errno.EEXIST, "this file is not a sweep's", str(out / name))
 
 
-def _adopt(folder: Path, planned: Iterable[str]) -> None:
-    """Renames a point's folder whose number changed because the sweep grew or shrank."""
-    _, dash, label = folder.name.partition("-")
+def _adopt(folder: Path, planned: Iterable[str], scenario_yaml: str) -> None:
+    """Renames a point's folder whose number changed because the sweep grew or shrank, or whose label changed
+    because a swept file is named by its copy."""
+    number, dash, label = folder.name.partition("-")
     if dash and not folder.exists():
         for other in sorted(folder.parent.glob("[0-9]*-*")):
-            if other.name not in planned and other.name.partition("-")[2] == label:
+            if other.name not in planned and (other.name.partition("-")[2] == label or other.name.startswith(
+                    f"{number}-") and merge.has_text(other / "scenario.yaml", scenario_yaml)):
                 other.rename(folder)
                 return
 

@@ -46,7 +46,7 @@ def find(reference: str) -> RunPoint:
 
 def execute(task: Mapping[str, Any]) -> None:
     """Runs one task: `scenario` (file), `run`, `out` (folder), `digest`, `runPoint`, `traces`,
-    `warnings`, `written`, `parcel` if it has parts in Python, and `cores` and `rank` if it is cut."""
+    `warnings`, `written`, `origins`, `parcel` if it has parts in Python, and `cores` and `rank` if it is cut."""
     began = manifest.clocks()
     parcel = task.get("parcel")
     run = partial(find("iotledger.worker_parts:run_point"), parcel=parcel) if parcel else find(task["runPoint"])
@@ -61,7 +61,8 @@ def execute(task: Mapping[str, Any]) -> None:
     if statistics is None:
         return  # the first rank writes the manifest
     facts = manifest.of_run(text, task["run"], statistics, began, task["digest"], task["traces"],
-                            task["warnings"], task["written"])
+                            task["warnings"], task["written"], dict(task.get("origins", ())),
+                            Path(task["scenario"]).parent)
     manifest.write(task["out"], facts, manifest.files_in(task["out"]))
 
 

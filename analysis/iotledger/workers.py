@@ -29,6 +29,7 @@ from functools import partial
 from pathlib import Path
 from typing import Iterable
 
+from .inputs import Roots, add_modules
 from .partition_ranks import run_on_all
 from .traces import Traces
 
@@ -70,6 +71,14 @@ class Parcel:
     pickled: bytes = field(default=b"", repr=False)  # these objects
     digest: str = ""  # of them
     sources: tuple[tuple[str, str], ...] = field(default=(), repr=False)  # files in which they were written, and texts
+    older_digest: str = ""  # of the objects, as earlier releases made it
+    roots: Roots = ()
+    parts: tuple[tuple[str, str], ...] = ()  # what the stored scenario calls each part, and the resolved one
+
+    @property
+    def folders(self) -> tuple[str, ...]:
+        """Where the run looks for modules."""
+        return (*(root for root, _ in self.roots), *self.path, os.getcwd())
 
 
 @dataclass(frozen=True)
@@ -90,6 +99,7 @@ class Task:
     parcel: Parcel | None = None  # none without parts in Python
     cores: int = 0  # how many of its partitions simulate at a time; 0: it is not cut
     has_ranks: bool = False  # its partitions go to all processes of the MPI job
+    origins: tuple[tuple[str, str], ...] = ()  # as `Inputs.origins` has them, for the manifest
 
     @property
     def log(self) -> Path:
@@ -131,6 +141,7 @@ def run_in_process(task: Task) -> Outcome:
             shutil.rmtree(folder, ignore_errors=True)
             os.replace(part, folder)
             os.truncate(task.log, 0)
+            add_modules(folder, task.parcel.roots if task.parcel else ())
         error = "" if code == 0 else _failure(code, task.log)
         if code == OWN_ERROR and task.parcel:
             traceback = task.log.read_text(encoding="utf-8", errors="replace").rstrip()
@@ -149,7 +160,8 @@ def _start_worker(task: Task, part: Path, rank: tuple[int, int, int] | None = No
     """Starts a run's process. @param rank of an MPI job: its number, how many there are, and a pipe to the others"""
     request = {"scenario": task.scenario, "run": task.run, "out": str(part), "mark": str(task.mark),
                "digest": task.digest, "runPoint": task.run_point, "traces": task.traces.arguments(),
-               "warnings": list(task.warnings), "written": task.written, "cores": task.cores, "rank": rank}
+               "warnings": list(task.warnings), "written": task.written, "cores": task.cores, "rank": rank,
+               "origins": task.origins}
     if task.parcel:
         request["parcel"] = {**asdict(task.parcel), "pickled": base64.b64encode(task.parcel.pickled).decode()}
     package = str(Path(__file__).resolve().parents[1])

@@ -6,6 +6,6 @@ import iotledger as il
 
 scenario = il.Scenario.parse("name: a\nkeyVerification: { devices: 3, rounds: 1, payload: 1KB }\n")
 il.run(scenario, out=sys.argv[1])
-assert il.run(scenario.set("seed", 7), out=sys.argv[1]).manifest["seed"] == 7
+assert il.run(scenario.set("seed", 7), out=f"{sys.argv[1]}/other-seed").manifest["seed"] == 7
 assert scenario.kind == "key-verification"
 print("done")

@@ -1,0 +1,221 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The files that a scenario names, and their copies in a result folder.
+
+A resolved scenario names files by absolute paths. A stored one names the copies, by relative paths:
+
+    inputs/DIGEST/board.yaml    a profile, a file of times, or recorded rates; other contents have another folder
+    inputs/code/plant.py        the modules of one root, with those that they import; further roots are code2, code3
+    recording.bin               what `serve` has recorded
+
+`include`, configtx and Caliper files need no copy: a resolved scenario has their contents.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import errno
+import glob
+import hashlib
+import os
+import re
+import shutil
+import uuid
+from pathlib import Path, PurePath
+from typing import Iterable, Mapping, NamedTuple
+
+from . import manifest, mentions, modules
+from .mentions import CODE, MARK, PROFILE, TEMPLATE, Mention, Place
+
+FOLDER = "inputs"
+RECORDING = "recording.bin"
+RECORDING_KEY = "serve.recording"
+UP = "../"  # from the scenario of a point to the result folder
+PART = re.compile(rf"{FOLDER}/(?:[0-9a-f]{{12}}|code[0-9]*)(?=/)")  # a folder of copies
+MAY_NAME_FILES = re.compile(r"""[\s"'\[,]/|\w:[A-Za-z_]""")  # an absolute path, or MODULE:NAME
+PROFILE_FOLDERS = {"mqtt": "brokers", "fabric": "fabric", "network": "links"}  # by section; ProfileFile's subfolders
+
+Roots = tuple[tuple[str, str], ...]  # each root of the user's modules, and the folder of their copies
+
+
+class Input(NamedTuple):
+    """A file that a scenario names."""
+
+    kind: str
+    resolved: str  # the value in the resolved scenario
+    stored: str  # and in the stored one
+    source: Path  # of a pathTemplate, with its marks
+    digest: str  # SHA-256
+    copies: Mapping[str, Path]  # the sources of files in the result folder, by their names there
+
+    def origin(self, folder: Path) -> str:
+        """Where it is, seen from a result folder. That stays the same when a whole study is moved."""
+        return os.path.relpath(self.source, folder)
+
+
+def path_in(mention: Mention) -> str:
+    """The path in a value, from the result folder: without the name of a plug-in."""
+    return (mention.value.rpartition(":")[0] if mention.kind == CODE else mention.value).removeprefix(UP)
+
+
+def files_of(kind: str, path: Path) -> dict[str, Path]:
+    """The files that a path stands for, by their names below the last folder without a mark."""
+    if kind != TEMPLATE or not MARK.search(str(path)):
+        return {path.name: path} if path.is_file() else {}
+    base, pattern = _base_of(path), mentions.pattern_of(str(path))
+    found = sorted(glob.glob("*".join(map(glob.escape, MARK.split(str(path))))))
+    return {os.path.relpath(own, base): Path(own) for own in found if pattern.fullmatch(own) and os.path.isfile(own)}
+
+
+def _base_of(template: Path) -> Path:
+    return next(folder for folder in template.parents if not MARK.search(str(folder)))
+
+
+def digest_of(kind: str, path: Path) -> str:
+    """SHA-256 of a file, or over those of a pathTemplate; empty if there is none."""
+    digests = {name: manifest.file_digest(file) for name, file in files_of(kind, path).items()}
+    if kind == TEMPLATE and digests:
+        return hashlib.sha256(repr(digests).encode()).hexdigest()
+    return "".join(digests.values())
+
+
+class Inputs:
+    """The files of one result: those that its scenario and the scenarios of its points name."""
+
+    def __init__(self, scenario_yaml: str = "", points: Iterable[str] = (), is_single: bool = False):
+        """@param scenario_yaml, points resolved @param is_single whether the result is one of `il.run`"""
+        self.scenario_yaml = scenario_yaml
+        self.modules: Mapping[str, bytes] = {}  # that the named ones import, by `modules.name_of`
+        self._roots: dict[str, str] = {}  # the folder of copies, by root
+        self._known: dict[tuple[str, str], Input | None] = {}  # by key and value
+        self._has_recording = is_single  # whether the name RECORDING is taken
+        self._by_text = {text: self._find(text) for text in (scenario_yaml, *points)}
+
+    def of(self, scenario_yaml: str) -> Mapping[Place, Input]:
+        """The files of one of the resolved scenarios."""
+        return self._by_text[scenario_yaml]
+
+    def stored(self, scenario_yaml: str, prefix: str = "") -> str:
+        """One of the resolved scenarios as the result has it. @param prefix from its place to the result folder"""
+        values = {place: prefix + own.stored for place, own in self.of(scenario_yaml).items()}
+        return mentions.replace(scenario_yaml, lambda own: values.get(own.place)) if values else scenario_yaml
+
+    def origins(self, scenario_yaml: str, folder: Path) -> dict[str, str]:
+        """Where the files of a scenario were taken from, by their stored values; for the manifest."""
+        return {own.stored: own.origin(folder) for own in self.of(scenario_yaml).values()}
+
+    def roots(self, folder: Path, scenario_yaml: str | None = None) -> Roots:
+        """The roots of one scenario, or of all. @param folder of the result"""
+        used = {_part_of(own) for own in (self._all() if scenario_yaml is None else self.of(scenario_yaml).values())}
+        return tuple((root, str(folder.absolute() / part)) for root, part in self._roots.items() if part in used)
+
+    def parts(self, scenario_yaml: str, prefix: str) -> tuple[tuple[str, str], ...]:
+        """The stored and the resolved value of each plug-in of a scenario. @param prefix as `stored` has it"""
+        return tuple((prefix + own.stored, own.resolved) for own in self.of(scenario_yaml).values() if own.kind == CODE)
+
+    def write(self, folder: Path) -> None:
+        """Makes the copies that a result folder lacks."""
+        for name, source in {name: source for own in self._all() for name, source in own.copies.items()}.items():
+            _copy(source, folder / name)
+        for name, text in self.modules.items():
+            _add_module(name, text, self.roots(folder))
+
+    def check_place(self, folder: Path) -> None:
+        """Refuses a folder where somebody's own files are in the place of copies. @throws FileExistsError"""
+        for root, part in self._roots.items():
+            if (folder / part).exists() and part not in _parts_in(folder) and not (folder / part).samefile(root):
+                raise FileExistsError(errno.EEXIST, "this folder is not a result's", str(folder / part))
+
+    def would_replace_recording(self, folder: Path) -> bool:
+        """Whether `write` would replace another recording, which nobody can make again."""
+        return any(own.stored == RECORDING and digest_of(own.kind, folder / RECORDING) not in ("", own.digest)
+                   for own in self._all())
+
+    def remove_older(self, folder: Path) -> None:
+        """Removes the copies of the result that a folder has, unless they are needed. Modules are copied anew."""
+        sources = [own.source.resolve() for own in self._all()]
+        for part in _parts_in(folder) - {_part_of(own) for own in self._all() if own.kind != CODE}:
+            if not any(source.is_relative_to((folder / part).resolve()) for source in sources):
+                shutil.rmtree(folder / part, ignore_errors=True)
+        with contextlib.suppress(OSError):  # it has other files, or is not there
+            (folder / FOLDER).rmdir()
+
+    def _all(self) -> list[Input]:
+        return [own for own in self._known.values() if own]
+
+    def _find(self, text: str) -> dict[Place, Input]:
+        found = {}
+        for own in mentions.find(text) if MAY_NAME_FILES.search(text) or os.environ.get(manifest.OWN_PROFILES) else ():
+            if (own.key, own.value) not in self._known:
+                self._known[own.key, own.value] = self._read_code(own) if own.kind == CODE else self._read_data(own)
+            if file := self._known[own.key, own.value]:
+                found[own.place] = file
+        return found
+
+    def _read_code(self, mention: Mention) -> Input | None:
+        module, _, attribute = mention.value.rpartition(":")
+        found = None if module in ("", "python", "__main__") else modules.locate(mention.value, modules.search_path())
+        if not found:
+            return None
+        part = self._roots.setdefault(str(found.root), f"{FOLDER}/code{len(self._roots) + 1 if self._roots else ''}")
+        name = found.path.relative_to(found.root)
+        names = [name, *(package / "__init__.py" for package in name.parents[:-1])]
+        return Input(CODE, mention.value, f"{part}/{name}:{attribute}", found.path, digest_of(CODE, found.path),
+                     {f"{part}/{own}": found.root / own for own in names})
+
+    def _read_data(self, mention: Mention) -> Input | None:
+        source = Path(mention.value)
+        if not source.is_absolute():
+            if mention.kind != PROFILE or not (own := os.environ.get(manifest.OWN_PROFILES)):
+                return None
+            source = Path(own, PROFILE_FOLDERS.get(mention.key.partition(".")[0], ""), f"{source}.yaml").absolute()
+        if not (digest := digest_of(mention.kind, source)):
+            return None
+        if mention.key == RECORDING_KEY and not self._has_recording:
+            self._has_recording = True
+            return Input(mention.kind, mention.value, RECORDING, source, digest, {RECORDING: source})
+        part = f"{FOLDER}/{digest[:12]}"
+        name = source.relative_to(_base_of(source)) if mention.kind == TEMPLATE else source.name
+        return Input(mention.kind, mention.value, f"{part}/{name}", source, digest,
+                     {f"{part}/{own}": file for own, file in files_of(mention.kind, source).items()})
+
+
+def _part_of(file: Input) -> str:
+    return "/".join(PurePath(file.stored).parts[:2])
+
+
+def _parts_in(folder: Path) -> set[str]:
+    """The folders of copies that the result in a folder names."""
+    paths = (folder / "scenario.yaml", folder / manifest.NAME)
+    return {part for path in paths if path.is_file()
+            for part in re.findall(f'"({PART.pattern})', path.read_text(encoding="utf-8", errors="replace"))}
+
+
+def add_modules(run: Path, roots: Roots) -> None:
+    """Adds the modules that a finished run has read to the copies: some are imported only while it simulates."""
+    folder = run / modules.FOLDER
+    for path in folder.rglob("*.py") if roots else ():
+        _add_module(path.relative_to(folder).as_posix(), path.read_bytes(), roots)
+
+
+def _add_module(name: str, text: bytes, roots: Roots) -> None:
+    """A module goes among the copies of its root. One from elsewhere on Python's path goes among those of all."""
+    own = [copies for root, copies in roots if os.path.isfile(os.path.join(root, name))][:1]
+    for copies in own or [copies for _, copies in roots]:
+        target = Path(copies, name)
+        if not target.is_file() or target.read_bytes() != text:
+            temporary = _temporary(target)
+            temporary.write_bytes(text)
+            os.replace(temporary, target)
+
+
+def _copy(source: Path, target: Path) -> None:
+    if not target.is_file() or manifest.file_digest(target) != manifest.file_digest(source):
+        os.replace(shutil.copyfile(source, _temporary(target)), target)
+
+
+def _temporary(target: Path) -> Path:
+    """Where to write a file that appears whole or not at all, also if several runs write it at once."""
+    target.parent.mkdir(parents=True, exist_ok=True)
+    return target.with_name(f".{uuid.uuid4().hex}.part")
