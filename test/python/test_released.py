@@ -5,6 +5,7 @@
 
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -14,7 +15,7 @@ from pathlib import Path
 import iotledger as il
 import pandas
 import pytest
-from iotledger import cli, report
+from iotledger import cli, report, sweeps
 from iotledger.tables import Tables
 
 RELEASED = Path(__file__).resolve().parents[1] / "released"
@@ -78,13 +79,67 @@ def test_resolved_scenarios_run(stored):
 
 def test_profiles_and_recordings_are_read(stored):
     scenario = il.Scenario.load(stored / "sweep.yaml").set("sweep", None)
-    for key, files in (("crypto.profile", "*.yaml"), ("mqtt.profile", "brokers/*.yaml"), ("fabric.costs", "fabric/*.yaml")):
+    for key, files in (("crypto.profile", "*.yaml"), ("mqtt.profile", "brokers/*.yaml"), ("fabric.costs", "fabric/*.yaml"),
+                       ("network.link.profile", "links/*.yaml")):
         for path in (stored / "profiles").glob(files):
             assert scenario.set(key, str(path)).get(key) == str(path)
     for path in next(stored.glob("result/*/run1")).glob("recordings/*"):
         options = {"pathTemplate": str(path), "inputFormat": {"big": "BIN_BE", "little": "BIN_LE"}.get(path.name, "TEXT")}
         scenario.set("workload.rounds", [{"label": "again", "operation": "getAllServices", "txNumber": 4,
                                           "rateControl": {"type": "replay-rate", "opts": options}}])
+
+
+WITH_FILES = pytest.mark.parametrize("stored", ["b5a53e74"], indirect=True)  # its results name files by absolute paths
+
+
+@WITH_FILES
+@pytest.mark.parametrize("edited", ["readings.py", "profiles/x86-server.yaml"])
+def test_runs_of_a_moved_sweep_are_kept_only_with_the_same_files(stored, edited):
+    def missing():
+        plan = sweeps.make_plan(il.Scenario.load(stored / "sweep.yaml").core, stored / "result", keep=True)
+        return len(sweeps.begin(plan, replace=False))
+
+    assert missing() == 0
+    with open(stored / edited, "a", encoding="utf-8") as file:
+        file.write("# edited\n")
+    assert missing() == 2
+
+
+@WITH_FILES
+def test_a_moved_result_names_the_code_that_it_keeps(stored):
+    path = stored / "result" / "scenario.yaml"
+    path.write_text(re.sub(r"/tmp/study/(?!plant)", f"{stored}/", path.read_text()))  # it has no copy of the others
+
+    program = il.Scenario.load(path).get("devices.meter.program")
+
+    assert program == f"{stored}/result/0001-delay=1ms/run1/code/plant.py:meter"
+
+
+@WITH_FILES
+@pytest.mark.parametrize("name", ["scenario.yaml", "0001/scenario.yaml"])
+def test_a_served_result_replays_its_own_recording_whatever_lies_at_its_old_place(stored, name):
+    other = stored / "old-place" / "recording.bin"
+    other.parent.mkdir()
+    other.touch()
+    served = il.Result(stored / "served").guests
+    path = stored / "served" / name
+    path.write_text(path.read_text().replace("/tmp/study/served/recording.bin", str(other)))
+
+    again = il.run(path).guests
+
+    assert list(again["from_program_bytes"]) == list(served["from_program_bytes"]) == [29]
+
+
+def test_members_stay_and_plug_ins_need_only_public_headers():
+    import members
+
+    assert not (breaks := members.find_breaks()), "\n".join(breaks)
+
+
+def test_the_upgrade_steps_name_each_member_that_has_changed():
+    steps = (RELEASED.parents[1] / "doc" / "ns-3.rst").read_text(encoding="utf-8")
+    for line in (RELEASED / "changed-members.txt").read_text(encoding="utf-8").splitlines()[1:]:
+        assert f"``{line.partition(': ')[0]}``" in steps
 
 
 @pytest.mark.parametrize("program", sorted(RELEASED.glob("*/program.py")), ids=lambda path: path.parent.name)

@@ -17,22 +17,16 @@ from typing import Iterator
 
 import iotledger as il
 from iotledger import cli
+from members import public_headers
 
 ROOT = Path(cli.__file__).resolve().parents[2]
 TYPE = re.compile(r"^(?:class|struct|enum class|enum|using) (?:\[\[deprecated.*\]\] )?(\w+)(?: \[\[deprecated.*\]\])?[^;]*$|"
                   r"^using (\w+)", re.MULTILINE)
 
 
-def headers() -> list[Path]:
-    """The public C++ headers."""
-    lists = (ROOT / "cmake" / "sources.cmake").read_text(encoding="utf-8")
-    listed = re.search(r"set\(iot_ledger_headers\n(.*?)\)", lists, re.DOTALL)
-    return [ROOT / name for name in listed[1].split()] if listed else []
-
-
 def types() -> Iterator[str]:
     """The types at the top of public headers."""
-    for header in headers():
+    for header in public_headers(ROOT):
         for found in TYPE.finditer(header.read_text(encoding="utf-8")):
             yield found[1] or found[2]
 
@@ -67,7 +61,7 @@ def offered() -> dict[str, list[str]]:
     """All of them, by kind."""
     keys = [row["key"] for row in il.schema()]
     values = [f"{row['key']}={choice}" for row in il.schema() for choice in row["choices"]]
-    found = {"headers": [path.name for path in headers()], "types": types(), "python": python_names(),
+    found = {"headers": [path.name for path in public_headers(ROOT)], "types": types(), "python": python_names(),
              "driver": flags(cli.make_parser()), "scenario": [*keys, *values]}
     return {kind: sorted(set(names)) for kind, names in found.items()}
 
