@@ -59,7 +59,10 @@ def check_same(folder: Path, scenario_yaml: str, run: int | None = None, inputs:
 
 def _compare(folder: Path, facts: Mapping[str, Any], scenario_yaml: str, inputs: Inputs) -> Difference:
     """Compares the scenario of a manifest with a resolved one. @param folder of the result"""
-    there = relocation.resolve(json_text(facts["scenario"]), folder, inputs.of(scenario_yaml), facts.get("origins", {}))
+    scenario = dict(facts["scenario"])
+    if list(scenario.get("sweep") or ()) == ["repetitions"] and "\nsweep:" not in scenario_yaml:
+        del scenario["sweep"]  # without axes, further repetitions are added to those that are there
+    there = relocation.resolve(json_text(scenario), folder, inputs.of(scenario_yaml), facts.get("origins", {}))
     return stored.compare(json.loads(there), facts.get("written"), scenario_yaml)
 
 

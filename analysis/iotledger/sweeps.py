@@ -117,9 +117,12 @@ def make_plan(scenario: Any, out: str | Path,
     if given is not scenario and [axis.key for axis in given.axes] == [axis.key for axis in scenario.axes]:
         points = [replace_fields(own, values=named.values, folder=named.folder)  # swept files, as they were written
                   for own, named in zip(points, expand(given))]
-    plan = plan_points(points, scenario.repetitions, Path(out), scenario.to_yaml(), traces, objects, cores,
+    plan = plan_points(points, given.repetitions, Path(out), scenario.to_yaml(), traces, objects, cores,
                        run_point=run_point, warnings=lines, written=written)
-    return replace_fields(plan, keep=keep)
+    # A resolved scenario has its repetitions only together with axes.
+    lacks_them = plan.repetitions > 1 and "\nsweep:" not in plan.scenario_yaml
+    repetitions = f"sweep:\n  repetitions: {plan.repetitions}\n" if lacks_them else ""
+    return replace_fields(plan, keep=keep, scenario_yaml=plan.scenario_yaml + repetitions)
 
 
 def _check_cut(scenario: Any) -> None:

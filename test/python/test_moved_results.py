@@ -58,6 +58,7 @@ def append(path, text):
 
 def begin(scenario, out, **options):
     """The runs that a sweep would make, as point and run."""
+    out.mkdir(exist_ok=True)
     plan = sweeps.make_plan(il.Scenario.of(scenario).core, out, keep=options.pop("keep", False))
     return sorted((task.point, task.run) for task in sweeps.begin(plan, options.get("replace", False)))
 
@@ -140,6 +141,15 @@ def test_a_sweep_of_files_goes_on_with_the_defaults_that_it_began_with(study):
         assert begin(study / "scenario.yaml", study / "results", keep=True) == []
         append(study / "late.py", "# edited\n")  # the study's modules count, not their copies
         assert begin(study / "scenario.yaml", study / "results", keep=True) == [(1, 1), (2, 1)]
+
+
+def test_the_scenario_of_a_result_without_axes_has_its_repetitions(tmp_path):
+    scenario = il.Scenario.parse("keyVerification: { rounds: 1 }\nsweep: { repetitions: 2 }")
+    il.sweep(scenario, out=tmp_path)
+
+    assert begin(tmp_path / "scenario.yaml", tmp_path / "again") == [(1, 1), (1, 2)]
+    assert begin(tmp_path / "scenario.yaml", tmp_path) == []
+    assert begin(scenario.set("sweep.repetitions", 3), tmp_path) == [(1, 3)]
 
 
 @pytest.mark.parametrize("name, points", [("late.py", [1, 2]), ("plant.py", [1, 2]), ("board.yaml", [1, 2]),
