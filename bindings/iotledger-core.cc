@@ -13,6 +13,7 @@
 #include "python-run.h"
 
 #include "ns3/crypto-calibration.h"
+#include "ns3/nghttp2-version.h"
 #include "ns3/released-defaults.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
@@ -253,6 +254,7 @@ DescribeVersions()
 #endif
     // Python's ssl module is linked against the same OpenSSL, which these bindings do not use.
     versions["openssl"] = py::module_::import("ssl").attr("OPENSSL_VERSION");
+    versions["nghttp2"] = GetNghttp2Version();
     return versions;
 }
 

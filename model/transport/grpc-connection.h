@@ -12,6 +12,7 @@
 #include "ns3/alarm.h"
 #include "ns3/event-id.h"
 #include "ns3/grpc-flow-control.h"
+#include "ns3/grpc-headers.h"
 #include "ns3/grpc-stream.h"
 #include "ns3/message-channel.h"
 #include "ns3/nstime.h"
@@ -20,6 +21,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 
 namespace ns3
@@ -37,6 +39,7 @@ struct GrpcSettings
     Time keepaliveTime;                       //!< silence after which to send a PING; zero: never
     Time keepaliveTimeout;                    //!< longest wait for the answer to that PING
     Time connectTimeout;                      //!< longest time until it is up; zero: any
+    Time minPingInterval;                     //!< server: between a client's PINGs; zero: any
 };
 
 /**
@@ -46,9 +49,14 @@ struct GrpcSettings
  * The frames of one event go to the channel together, in pieces of about WRITE_BUFFER. If the
  * channel has that much left to send, messages wait in their streams, which then take turns.
  *
+ * A client's GOAWAY only says that no new calls follow (RFC 9113, section 6.8), so the server
+ * finishes the open ones. A client's PING is a strike if it comes within minPingInterval of the
+ * previous one, and the server has sent no headers or data between them. The third strike ends the
+ * connection with ENHANCE_YOUR_CALM.
+ *
  * Source: gRPC, doc/PROTOCOL-HTTP2.md; grpc-go v1.31, internal/transport (http2_client.go,
- * http2_server.go, controlbuf.go) and dialoptions.go (WRITE_BUFFER).
- * Left out: a GOAWAY without an error lets open calls finish in gRPC; here it ends them.
+ * http2_server.go, controlbuf.go) and dialoptions.go (WRITE_BUFFER); v1.70 for PING and GOAWAY.
+ * Left out: a server's GOAWAY without an error, which GrpcServer never sends, ends all calls.
  */
 class GrpcConnection : public SimpleRefCount<GrpcConnection>, private Http2Observer
 {
@@ -80,6 +88,8 @@ class GrpcConnection : public SimpleRefCount<GrpcConnection>, private Http2Obser
     void Close();                          //!< ends the connection without calling back
     void Break(const std::string& reason); //!< ends the connection, and tells the owner and calls
 
+    const MessageChannel* GetChannel() const; //!< null: it has ended
+
     // What a stream tells its connection.
     void HandleQueued(GrpcStream& stream);  //!< sends what the stream has queued
     void HandleEnded(GrpcStream& stream);   //!< sends a client's reset or a server's status
@@ -92,6 +102,7 @@ class GrpcConnection : public SimpleRefCount<GrpcConnection>, private Http2Obser
     void AddData(int32_t id, const uint8_t* data, std::size_t size) override;
     void EndData(int32_t id, std::size_t size, bool endsStream) override;
     void CloseStream(int32_t id, uint32_t errorCode) override;
+    void ReceivePing() override;
     void HandlePingAck(const Http2Ping& ping) override;
     void ReceiveSettings() override;
     void ReceiveGoAway(uint32_t errorCode) override;
@@ -103,6 +114,7 @@ class GrpcConnection : public SimpleRefCount<GrpcConnection>, private Http2Obser
     void HandleDrained();
     void FlushSoon(); //!< writes the pending frames at the end of this event
     void Flush();
+    void EndWhenDrained(); //!< ends a connection whose session is over, behind its last bytes
     void CheckKeepalive();
     Ptr<MessageChannel> Drop(); //!< stops the timers and gives up the channel. @return the channel
 
@@ -114,7 +126,7 @@ class GrpcConnection : public SimpleRefCount<GrpcConnection>, private Http2Obser
     void ClosePeerHalf(Ptr<GrpcStream> stream);
     /// Ends a call because of a fault in what the peer has sent on it.
     void Refuse(Ptr<GrpcStream> stream, const GrpcStatus& status);
-    void SubmitStatus(GrpcStream& stream);
+    void SubmitStatus(GrpcStream& stream, const char* httpStatus = "200");
     void WidenConnection();           //!< updates the connection's window if that is due
     void CountData(std::size_t size); //!< counts a DATA frame of an open call
     void WidenWindows(GrpcStream& stream, std::size_t size); //!< updates its window for DATA
@@ -137,10 +149,13 @@ class GrpcConnection : public SimpleRefCount<GrpcConnection>, private Http2Obser
     bool m_isFlushing{false};
     bool m_isStalled{false}; //!< more is sent when the channel has drained
     Alarm m_flush;
-    EventId m_connectDeadline;
+    EventId m_deadline; //!< of connecting, or of sending the last bytes after a GOAWAY
     EventId m_keepalive;
     Time m_lastReceived;
     bool m_awaitsAnswer{false}; //!< nothing has come since a keepalive PING
+    std::optional<Time> m_lastPing; //!< server: when the client's last PING came
+    uint32_t m_pingStrikes{0};
+    GrpcRequestCheck m_request; //!< server: of the headers that are being received
 };
 
 } // namespace iotledger

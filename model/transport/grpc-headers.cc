@@ -119,5 +119,57 @@ DecodeGrpcMessage(std::string_view text)
     return message;
 }
 
+void
+GrpcRequestCheck::Add(std::string_view name, std::string_view value)
+{
+    if (name == "content-type")
+    {
+        const bool isGrpc = value.substr(0, value.find_first_of("+;")) == "application/grpc";
+        m_contentType = isGrpc ? std::nullopt : std::optional<std::string>(value);
+    }
+    else if (name == "grpc-timeout" && !DecodeGrpcTimeout(value))
+    {
+        m_timeout = value;
+    }
+    else if (name == ":method" && value != "POST")
+    {
+        m_method = value;
+    }
+    else if (name == "grpc-encoding" && !value.empty() && value != "identity")
+    {
+        m_encoding = value;
+    }
+}
+
+std::optional<GrpcRequestCheck::Refusal>
+GrpcRequestCheck::GetRefusal() const
+{
+    if (m_contentType)
+    {
+        return Refusal{"415",
+                       {GrpcCode::INVALID_ARGUMENT,
+                        "invalid gRPC request content-type \"" + *m_contentType + '"'}};
+    }
+    if (m_timeout)
+    {
+        return Refusal{"400", {GrpcCode::INTERNAL, "malformed grpc-timeout: " + *m_timeout}};
+    }
+    if (m_method)
+    {
+        return Refusal{
+            "405",
+            {GrpcCode::INTERNAL,
+             "Received a HEADERS frame with :method \"" + *m_method + "\" which should be POST"}};
+    }
+    if (m_encoding)
+    {
+        return Refusal{
+            "200",
+            {GrpcCode::UNIMPLEMENTED,
+             "grpc: Decompressor is not installed for grpc-encoding \"" + *m_encoding + '"'}};
+    }
+    return std::nullopt;
+}
+
 } // namespace iotledger
 } // namespace ns3

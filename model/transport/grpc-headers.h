@@ -7,6 +7,7 @@
 #ifndef GRPC_HEADERS_H
 #define GRPC_HEADERS_H
 
+#include "ns3/grpc-stream.h"
 #include "ns3/nstime.h"
 
 #include <optional>
@@ -31,6 +32,34 @@ std::string EncodeGrpcMessage(std::string_view message);
 
 /// Undoes EncodeGrpcMessage; what is wrongly encoded is kept as it is.
 std::string DecodeGrpcMessage(std::string_view text);
+
+/**
+ * @brief Judges the headers of one request, before a handler gets the call. Internal.
+ *
+ * Source: grpc-go v1.70, internal/transport/http2_server.go (operateHeaders) and server.go
+ * (processUnaryRPC). Fabric registers no decompressor.
+ */
+class GrpcRequestCheck
+{
+  public:
+    struct Refusal
+    {
+        const char* httpStatus;
+        GrpcStatus status;
+    };
+
+    void Add(std::string_view name, std::string_view value);
+
+    /// @return why the request is refused, once all headers are added; none: it is served
+    std::optional<Refusal> GetRefusal() const;
+
+  private:
+    // Each is the value of a header that is not acceptable.
+    std::optional<std::string> m_contentType{""};
+    std::optional<std::string> m_timeout;
+    std::optional<std::string> m_method;
+    std::optional<std::string> m_encoding;
+};
 
 } // namespace iotledger
 } // namespace ns3

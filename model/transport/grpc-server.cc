@@ -127,6 +127,13 @@ GrpcServer::GetTypeId()
                           "DefaultConnectionTimeout; grpc-go's own is 120 s)",
                           TimeValue(Seconds(5)),
                           MakeTimeAccessor(&GrpcServer::m_connectionTimeout),
+                          MakeTimeChecker(Time(0)))
+            .AddAttribute("KeepaliveMinInterval",
+                          "Minimum time between the pings of a client to which nothing is sent; "
+                          "the third early one ends the connection; zero: any (default: Fabric "
+                          "v2.5.15, sampleconfig/core.yaml, peer.keepalive.minInterval)",
+                          TimeValue(Seconds(60)),
+                          MakeTimeAccessor(&GrpcServer::m_minPingInterval),
                           MakeTimeChecker(Time(0)));
     return tid;
 }
@@ -215,6 +222,7 @@ GrpcServer::Accept(Ptr<MessageChannel> channel)
     settings.maxStreams = m_maxStreams;
     settings.keepaliveTime = m_keepaliveTime;
     settings.keepaliveTimeout = m_keepaliveTimeout;
+    settings.minPingInterval = m_minPingInterval;
     if (m_connectionTimeout.IsStrictlyPositive())
     {
         const auto tls = DynamicCast<TlsMessageChannel>(channel); // has taken some of it already

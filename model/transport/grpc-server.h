@@ -39,7 +39,7 @@ using GrpcReply = std::function<void(const GrpcStatus& status, const SharedBytes
  * server->Listen(transport, node, 7051);
  * @endcode
  *
- * Source: see GrpcClient. Left out: graceful stop, metadata, limits on the client's pings.
+ * Source: see GrpcClient. Left out: graceful stop, metadata, compression.
  */
 class GrpcServer : public Object
 {
@@ -78,6 +78,7 @@ class GrpcServer : public Object
     Time m_keepaliveTime;
     Time m_keepaliveTimeout;
     Time m_connectionTimeout;
+    Time m_minPingInterval;
     std::map<std::string, StreamHandler> m_handlers; //!< by method
     std::set<std::string> m_services;                //!< with a handler, such as "gateway.Gateway"
     Ptr<Transport> m_transport;                      //!< null: not listening

@@ -155,6 +155,12 @@ GrpcStream::HasEnded() const
     return m_hasEnded;
 }
 
+const MessageChannel*
+GrpcStream::GetChannel() const
+{
+    return m_connection ? m_connection->GetChannel() : nullptr;
+}
+
 void
 GrpcStream::Finish(const GrpcStatus& status)
 {

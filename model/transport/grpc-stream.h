@@ -74,6 +74,7 @@ std::optional<GrpcCode> ParseGrpcCode(std::string_view text);
 
 class GrpcClient;
 class GrpcConnection;
+class MessageChannel;
 
 /**
  * @ingroup iot-ledger
@@ -128,6 +129,9 @@ class GrpcStream : public SimpleRefCount<GrpcStream>
 
     /// @return whether the call has ended as far as this end knows.
     bool HasEnded() const;
+
+    /// @return the channel of the call's connection; null if the call has none yet, or has ended.
+    const MessageChannel* GetChannel() const;
 
   private:
     friend class GrpcClient;

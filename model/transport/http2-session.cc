@@ -9,6 +9,24 @@
 #include "ns3/assert.h"
 
 #include <algorithm>
+#include <utility>
+
+// Options of later releases of libnghttp2. They are weak symbols, because the release that is
+// loaded may be newer than the headers: each is null if the loaded release lacks it.
+// NOLINTBEGIN(readability-redundant-declaration,readability-identifier-naming)
+extern "C"
+{
+    [[gnu::weak]] void nghttp2_option_set_stream_reset_rate_limit(nghttp2_option* option,
+                                                                  uint64_t burst,
+                                                                  uint64_t rate);
+    [[gnu::weak]] void nghttp2_option_set_glitch_rate_limit(nghttp2_option* option,
+                                                            uint64_t burst,
+                                                            uint64_t rate);
+    [[gnu::weak]] void nghttp2_option_set_max_outbound_queue_size(nghttp2_option* option,
+                                                                  size_t val);
+}
+
+// NOLINTEND(readability-redundant-declaration,readability-identifier-naming)
 
 namespace ns3
 {
@@ -20,6 +38,28 @@ namespace
 
 constexpr uint32_t DEFAULT_WINDOW = 65535; //!< [B] RFC 9113, section 6.9.2
 constexpr uint32_t MAX_FRAME = 16384;      //!< [B] that a server announces, as grpc-go does
+
+/// 1.65.0, which has dropped the priorities of RFC 7540, and with them the turns of streams.
+constexpr int FIRST_WITHOUT_TURNS = 0x014100;
+
+/// Lifts the limits on reset streams and on frames for closed streams, which nghttp2 counts by the
+/// wall clock, and that on queued frames. grpc-go closes no connection for these reasons.
+void
+LiftLimits(nghttp2_option* option)
+{
+    for (const auto limitRate :
+         {nghttp2_option_set_stream_reset_rate_limit, nghttp2_option_set_glitch_rate_limit})
+    {
+        if (limitRate != nullptr)
+        {
+            limitRate(option, UINT64_MAX, UINT64_MAX);
+        }
+    }
+    if (nghttp2_option_set_max_outbound_queue_size != nullptr)
+    {
+        nghttp2_option_set_max_outbound_queue_size(option, SIZE_MAX);
+    }
+}
 
 std::string_view
 View(const uint8_t* data, std::size_t size)
@@ -101,11 +141,19 @@ struct Http2SessionCallbacks
 
     static int Sent(nghttp2_session*, const nghttp2_frame* frame, void* user)
     {
+        auto& self = Self(user);
         const auto& header = frame->hd;
-        ResetHalfOpen(user,
-                      header.stream_id,
-                      header.type == NGHTTP2_HEADERS && Self(user).m_isServer &&
-                          (header.flags & NGHTTP2_FLAG_END_STREAM) != 0);
+        self.m_hasSentGoAway |= header.type == NGHTTP2_GOAWAY;
+        self.m_hasSentPayload |= header.type == NGHTTP2_HEADERS || header.type == NGHTTP2_DATA;
+        if (header.type == NGHTTP2_HEADERS)
+        {
+            const bool endsStream = (header.flags & NGHTTP2_FLAG_END_STREAM) != 0;
+            ResetHalfOpen(user, header.stream_id, endsStream && self.m_isServer);
+            if (self.m_turns && !endsStream)
+            {
+                self.m_turns->scheduler.Add(header.stream_id);
+            }
+        }
         return 0;
     }
 
@@ -127,9 +175,24 @@ struct Http2SessionCallbacks
         }
         else if (header.type == NGHTTP2_SETTINGS && !isAnswer)
         {
+            if (const auto& turns = Self(user).m_turns) // they may widen all windows
+            {
+                for (const auto stream : std::set<int32_t>(turns->blocked))
+                {
+                    Self(user).Unblock(stream);
+                }
+            }
             observer.ReceiveSettings();
         }
-        else if (header.type == NGHTTP2_PING && isAnswer)
+        else if (header.type == NGHTTP2_WINDOW_UPDATE && Self(user).m_turns)
+        {
+            Self(user).Unblock(header.stream_id);
+        }
+        else if (header.type == NGHTTP2_PING && !isAnswer)
+        {
+            observer.ReceivePing();
+        }
+        else if (header.type == NGHTTP2_PING)
         {
             Http2Ping ping;
             std::copy_n(frame->ping.opaque_data, ping.size(), ping.begin());
@@ -144,6 +207,11 @@ struct Http2SessionCallbacks
 
     static int Close(nghttp2_session*, int32_t stream, uint32_t errorCode, void* user)
     {
+        if (const auto& turns = Self(user).m_turns)
+        {
+            turns->scheduler.Remove(stream);
+            turns->blocked.erase(stream);
+        }
         Self(user).m_observer.CloseStream(stream, errorCode);
         return 0;
     }
@@ -156,7 +224,21 @@ struct Http2SessionCallbacks
                         nghttp2_data_source*,
                         void* user)
     {
+        const auto& turns = Self(user).m_turns;
+        if (turns && turns->current != stream)
+        {
+            return NGHTTP2_ERR_DEFERRED;
+        }
         const auto supply = Self(user).m_observer.Offer(stream, size);
+        if (turns)
+        {
+            turns->current = 0;
+            turns->scheduler.Remove(stream);
+            if (supply.size > 0 && !supply.isLast)
+            {
+                turns->scheduler.Charge(stream, supply.size);
+            }
+        }
         if (supply.isLast)
         {
             *flags |= NGHTTP2_DATA_FLAG_EOF;
@@ -185,6 +267,10 @@ struct Http2SessionCallbacks
         auto& out = *self.m_out;
         if (out.size() >= self.m_outLimit)
         {
+            if (self.m_turns)
+            {
+                self.m_turns->isHeld = true;
+            }
             return NGHTTP2_ERR_WOULDBLOCK; // the next Pull gets the frame again
         }
         if (size == MAX_FRAME) // more of its kind follow, and the last one may pass the limit
@@ -212,37 +298,17 @@ struct Http2SessionCallbacks
     }
 };
 
-namespace
-{
-
-/// Lifts the limit on how many streams a peer may reset in a second, as nghttp2 counts seconds of
-/// the wall clock. Releases without this limit do not have the function.
-template <typename Option>
-auto
-LiftResetLimit(Option* option, int /* preferred */)
-    -> decltype(nghttp2_option_set_stream_reset_rate_limit(option, UINT64_MAX, UINT64_MAX))
-{
-    nghttp2_option_set_stream_reset_rate_limit(option, UINT64_MAX, UINT64_MAX);
-}
-
-template <typename Option>
-void
-LiftResetLimit(Option* /* option */, long /* otherwise */)
-{
-}
-
-} // namespace
-
 Http2Session::Http2Session(const Settings& settings, Http2Observer& observer)
     : m_observer(observer),
-      m_isServer(settings.isServer)
+      m_isServer(settings.isServer),
+      m_turns(nghttp2_version(FIRST_WITHOUT_TURNS) ? std::make_unique<Turns>() : nullptr)
 {
     auto* callbacks = Http2SessionCallbacks::Make();
     nghttp2_option* option = nullptr;
     nghttp2_option_new(&option);
     nghttp2_option_set_no_auto_window_update(option, 1);
     nghttp2_option_set_no_closed_streams(option, 1);
-    LiftResetLimit(option, 0);
+    LiftLimits(option);
     nghttp2_session* session = nullptr;
     const auto create =
         settings.isServer ? nghttp2_session_server_new2 : nghttp2_session_client_new2;
@@ -301,7 +367,7 @@ Http2Session::Pull(std::vector<uint8_t>& out, std::size_t limit)
         {
             out.insert(out.end(), data, data + size);
         }
-    } while (size > 0 && out.size() < limit);
+    } while (size > 0 ? out.size() < limit : size == 0 && m_turns && GiveTurn());
     m_out = nullptr;
     return size >= 0;
 }
@@ -309,8 +375,20 @@ Http2Session::Pull(std::vector<uint8_t>& out, std::size_t limit)
 bool
 Http2Session::IsOver() const
 {
-    return nghttp2_session_want_read(m_session.get()) == 0 &&
-           nghttp2_session_want_write(m_session.get()) == 0;
+    return m_hasSentGoAway || (nghttp2_session_want_read(m_session.get()) == 0 &&
+                               nghttp2_session_want_write(m_session.get()) == 0);
+}
+
+bool
+Http2Session::HasSentGoAway() const
+{
+    return m_hasSentGoAway;
+}
+
+bool
+Http2Session::TakeHasSentPayload()
+{
+    return std::exchange(m_hasSentPayload, false);
 }
 
 uint32_t
@@ -355,7 +433,14 @@ Http2Session::SubmitTrailers(int32_t stream, const std::vector<Http2Header>& hea
 void
 Http2Session::Resume(int32_t stream)
 {
-    nghttp2_session_resume_data(m_session.get(), stream);
+    if (m_turns)
+    {
+        m_turns->scheduler.Add(stream);
+    }
+    else
+    {
+        nghttp2_session_resume_data(m_session.get(), stream);
+    }
 }
 
 void
@@ -368,6 +453,17 @@ void
 Http2Session::Ping(const Http2Ping& ping)
 {
     nghttp2_submit_ping(m_session.get(), NGHTTP2_FLAG_NONE, ping.data());
+}
+
+void
+Http2Session::GoAway(uint32_t errorCode, std::string_view debugData)
+{
+    nghttp2_submit_goaway(m_session.get(),
+                          NGHTTP2_FLAG_NONE,
+                          nghttp2_session_get_last_proc_stream_id(m_session.get()),
+                          errorCode,
+                          reinterpret_cast<const uint8_t*>(debugData.data()),
+                          debugData.size());
 }
 
 void
@@ -384,6 +480,40 @@ Http2Session::SetWindow(uint32_t window)
 {
     const nghttp2_settings_entry entry{NGHTTP2_SETTINGS_INITIAL_WINDOW_SIZE, window};
     nghttp2_submit_settings(m_session.get(), NGHTTP2_FLAG_NONE, &entry, 1);
+}
+
+bool
+Http2Session::GiveTurn()
+{
+    auto& turns = *m_turns;
+    turns.scheduler.Remove(std::exchange(turns.current, 0)); // it can no longer use its turn
+    if (std::exchange(turns.isHeld, false) ||
+        nghttp2_session_get_remote_window_size(m_session.get()) <= 0)
+    {
+        return false;
+    }
+    while (const auto stream = turns.scheduler.Next())
+    {
+        if (nghttp2_session_get_stream_remote_window_size(m_session.get(), *stream) > 0)
+        {
+            turns.current = *stream;
+            nghttp2_session_resume_data(m_session.get(), *stream);
+            return true;
+        }
+        turns.scheduler.Remove(*stream);
+        turns.blocked.insert(*stream);
+    }
+    return false;
+}
+
+void
+Http2Session::Unblock(int32_t stream)
+{
+    if (nghttp2_session_get_stream_remote_window_size(m_session.get(), stream) > 0 &&
+        m_turns->blocked.erase(stream) > 0)
+    {
+        m_turns->scheduler.Add(stream);
+    }
 }
 
 nghttp2_data_provider

@@ -7,6 +7,8 @@
 #ifndef HTTP2_SESSION_H
 #define HTTP2_SESSION_H
 
+#include "http2-scheduler.h"
+
 #include "ns3/message-framing.h"
 #include "ns3/shared-bytes.h"
 
@@ -14,6 +16,7 @@
 #include <cstdint>
 #include <memory>
 #include <nghttp2/nghttp2.h>
+#include <set>
 #include <string_view>
 #include <vector>
 
@@ -52,6 +55,7 @@ class Http2Observer
     virtual void AddData(int32_t stream, const uint8_t* data, std::size_t size) = 0;
     virtual void EndData(int32_t stream, std::size_t size, bool endsStream) = 0; //!< of one frame
     virtual void CloseStream(int32_t stream, uint32_t errorCode) = 0;
+    virtual void ReceivePing() = 0;                        //!< the session answers it itself
     virtual void HandlePingAck(const Http2Ping& ping) = 0; //!< the peer has answered @p ping
     virtual void ReceiveSettings() = 0;
     virtual void ReceiveGoAway(uint32_t errorCode) = 0;
@@ -64,6 +68,10 @@ class Http2Observer
  * @brief One end of an HTTP/2 connection (RFC 9113): libnghttp2's session, bytes in, bytes out.
  *
  * The windows of this end grow only by UpdateWindow and SetWindow.
+ *
+ * The bytes do not depend on the release of libnghttp2 that is loaded. Its rate limits, which go by
+ * the wall clock, are lifted. Up to 1.64 it lets streams take turns; later releases send one
+ * stream after the other, so with these an Http2Scheduler gives the turns.
  */
 class Http2Session
 {
@@ -89,8 +97,13 @@ class Http2Session
     /// goes on
     bool Pull(std::vector<uint8_t>& out, std::size_t limit);
 
-    bool IsOver() const;        //!< whether nothing more is to be sent or received
+    /// @return whether this end has sent a GOAWAY, or the peer has and all streams have ended
+    bool IsOver() const;
+    bool HasSentGoAway() const;
     uint32_t GetWindow() const; //!< [B] that the peer may still send on the connection
+
+    /// @return whether a HEADERS or DATA frame was sent since the last call
+    bool TakeHasSentPayload();
 
     /// @return the new stream, negative if there can be none
     int32_t SubmitRequest(const std::vector<Http2Header>& headers);
@@ -99,6 +112,7 @@ class Http2Session
     void Resume(int32_t stream); //!< asks the stream for data again
     void Reset(int32_t stream, uint32_t errorCode);
     void Ping(const Http2Ping& ping);
+    void GoAway(uint32_t errorCode, std::string_view debugData); //!< ends the connection
     void UpdateWindow(int32_t stream, uint32_t size); //!< stream 0: the connection's
     void SetWindow(uint32_t window);                  //!< of streams [B]
 
@@ -115,11 +129,28 @@ class Http2Session
 
     static nghttp2_data_provider GetProvider(); //!< asks the observer for data
 
+    /// Lets the next stream send one DATA frame. @return false if none can
+    bool GiveTurn();
+    void Unblock(int32_t stream); //!< queues it again if its window has opened
+
     Http2Observer& m_observer;
     bool m_isServer;
     std::unique_ptr<nghttp2_session, Deleter> m_session;
     std::vector<uint8_t>* m_out{nullptr}; //!< while in Pull
     std::size_t m_outLimit{0};            //!< [B]
+    bool m_hasSentGoAway{false};
+    bool m_hasSentPayload{false};
+
+    /// The state of the turns of streams.
+    struct Turns
+    {
+        Http2Scheduler scheduler;
+        std::set<int32_t> blocked; //!< streams that wait for their windows
+        int32_t current{0};        //!< the stream that may send a frame; 0: none
+        bool isHeld{false};        //!< a frame waits for the next Pull
+    };
+
+    std::unique_ptr<Turns> m_turns; //!< null: libnghttp2 gives the turns
 };
 
 } // namespace iotledger

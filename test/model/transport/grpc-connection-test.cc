@@ -8,6 +8,8 @@
 
 #include "grpc-world.h"
 
+#include "ns3/grpc-headers.h"
+
 using namespace ns3;
 using namespace ns3::iotledger;
 
@@ -131,6 +133,7 @@ TEST_F(GrpcCallTest, KeepaliveLeavesAnAnsweringServerAlone)
 {
     client->SetAttribute("KeepaliveTime", TimeValue(Seconds(10)));
     server->SetAttribute("KeepaliveTime", TimeValue(Seconds(7)));
+    server->SetAttribute("KeepaliveMinInterval", TimeValue(Seconds(10)));
     Listen();
     Call(Seconds(1), "a");
     Call(Seconds(500), "b");
@@ -138,6 +141,99 @@ TEST_F(GrpcCallTest, KeepaliveLeavesAnAnsweringServerAlone)
 
     ASSERT_EQ(outcomes.size(), 2u);
     EXPECT_EQ(outcomes[1].at, Seconds(500) + MilliSeconds(20)); // the first connection still
+}
+
+// grpc-go v1.70, http2_server.go, handlePing: the ping after the answer is free, the next three
+// are strikes.
+TEST_F(GrpcCallTest, AClientThatPingsTooOftenIsDisconnected)
+{
+    server->Handle("/test.Echo/Never", [](Ptr<GrpcStream>) {});
+    Listen();
+    client->SetAttribute("KeepaliveTime", TimeValue(Seconds(59)));
+    Call(Seconds(1), "a");
+    Call(Seconds(1), "b", Time(), "/test.Echo/Never");
+    Run(Seconds(1000));
+
+    ASSERT_EQ(outcomes.size(), 2u);
+    EXPECT_EQ(outcomes[1].status.message, "connection error: GOAWAY, ENHANCE_YOUR_CALM");
+    EXPECT_NEAR(outcomes[1].at.GetSeconds(), 1 + 3 * 59, 0.5);
+}
+
+TEST_F(GrpcCallTest, PingsAtTheMinimumIntervalOrBetweenAnswersAreNoStrikes)
+{
+    server->Handle("/test.Echo/Never", [](Ptr<GrpcStream>) {});
+    Listen();
+    client->SetAttribute("KeepaliveTime", TimeValue(Seconds(60)));
+    Call(Seconds(1), "b", Time(), "/test.Echo/Never");
+    for (int second = 1; second <= 10; ++second)
+    {
+        Call(Seconds(second), "a"); // each answer has the bandwidth estimator ping
+    }
+    Run(Seconds(1000));
+
+    EXPECT_EQ(outcomes.size(), 10u);
+    EXPECT_TRUE(client->IsConnected());
+}
+
+// grpc-go v1.70, http2_server.go (operateHeaders) and server.go (processUnaryRPC).
+TEST(GrpcRequestCheck, RefusesWhatGrpcGoRefuses)
+{
+    const auto judge = [](const char* name, const char* value) {
+        GrpcRequestCheck check;
+        check.Add(":method", "POST");
+        check.Add("content-type", "application/grpc");
+        check.Add(name, value);
+        const auto refusal = check.GetRefusal();
+        return refusal ? refusal->httpStatus + std::string(GetGrpcCodeName(refusal->status.code))
+                       : "";
+    };
+
+    EXPECT_EQ(judge("grpc-encoding", "identity"), "");
+    EXPECT_EQ(judge("grpc-encoding", "gzip"), "200UNIMPLEMENTED");
+    EXPECT_EQ(judge("grpc-encoding", "deflate"), "200UNIMPLEMENTED");
+    EXPECT_EQ(judge("content-type", "application/grpc+proto"), "");
+    EXPECT_EQ(judge("content-type", "application/grpc-web"), "415INVALID_ARGUMENT");
+    EXPECT_EQ(judge("grpc-timeout", "5S"), "");
+    EXPECT_EQ(judge("grpc-timeout", "5"), "400INTERNAL");
+    EXPECT_EQ(judge(":method", "GET"), "405INTERNAL");
+    EXPECT_TRUE(GrpcRequestCheck().GetRefusal()) << "it has no content-type";
+}
+
+TEST_F(GrpcCallTest, ACompressedCallEndsBeforeItsHandlerSeesIt)
+{
+    bool isServed = false;
+    server->Handle("/a", [&isServed](Ptr<GrpcStream>) { isServed = true; });
+    Listen();
+    std::string block; // RFC 7541, section 6.2.2
+    for (const std::string text : {":method",
+                                   "POST",
+                                   ":scheme",
+                                   "http",
+                                   ":authority",
+                                   "peer1",
+                                   ":path",
+                                   "/a",
+                                   "content-type",
+                                   "application/grpc",
+                                   "grpc-encoding",
+                                   "gzip"})
+    {
+        const bool isName = text[0] == ':' || text.find('-') != std::string::npos;
+        block += std::string(isName ? 1 : 0, '\0') + static_cast<char>(text.size()) + text;
+    }
+    const auto channel = ConnectRaw();
+    Simulator::Schedule(Seconds(1), [&] {
+        channel->Send(SharedBytes(HTTP2_MAGIC + MakeHttp2Frame(4, 0, 0, "") +
+                                  MakeHttp2Frame(1, 4, 1, block)));
+    });
+    Run(Seconds(2));
+
+    EXPECT_FALSE(isServed);
+    const auto frames = ReadHttp2Frames(raw, 0);
+    EXPECT_TRUE(std::any_of(frames.begin(), frames.end(), [](const auto& frame) {
+        return frame.type == 1 && frame.flags == 5; // HEADERS that end the stream
+    }));
+    EXPECT_TRUE(rawEnds.empty());
 }
 
 TEST_F(GrpcCallTest, AServerThatSaysNothingIsGivenUp)
