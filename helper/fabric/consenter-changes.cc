@@ -115,7 +115,9 @@ ConsenterChanges::Attempt()
         [this, &change](ChannelConfig& config) { Edit(change, config); },
         [this, &change](bool /* isInForce */, const std::string& error) {
             const bool isJudged = error.find("BAD_REQUEST") == 0 || error.find("FORBIDDEN") == 0;
-            if (isJudged && ++change.refusals == MOST_REFUSALS)
+            // After an election it takes a few ticks until an orderer knows who is alive.
+            const bool isEarly = error.find("BAD_REQUEST: 0 out of ") == 0;
+            if (isJudged && !isEarly && ++change.refusals == MOST_REFUSALS)
             {
                 End(error);
                 return;

@@ -34,10 +34,9 @@ namespace iotledger
  * one consenter at a time, so a change waits until the one before it has ended. The administrator
  * sends the update to one orderer after the other, a second apart, until the leader's Raft has the
  * new voters. Without a leader that goes on for ever. A removed orderer follows the channel
- * (FabricOrderer::Rejoin).
+ * (FabricOrderer::Rejoin). Orderers refuse a change that would leave too few consenters alive.
  *
  * Source: Hyperledger Fabric, docs/source/raft_configuration.md (Reconfiguration).
- * Left out: a check that enough consenters are alive after a change.
  */
 class ConsenterChanges
 {

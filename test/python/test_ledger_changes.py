@@ -68,6 +68,45 @@ def test_changes_that_cannot_be_made_say_why(small):
     assert details(result, "remove-consenter-missed") == ["the run ended before"]
 
 
+def outcomes(result):
+    rows = result.events[result.events["event"].str.contains("consenter-")]
+    return list(zip(rows["event"], rows["detail"].str.replace("mychannel: BAD_REQUEST: ", "")))
+
+
+def quorum_loss(alive, consenters):
+    return f"{alive} out of {consenters} nodes are alive, configuration will result in quorum loss"
+
+
+def change(kind, node, at):
+    return {"type": kind if kind == "crash" else f"{kind}-consenter", "node": node, "at": f"{at}s"}
+
+
+# Fabric v2.5.15, orderer/consensus/etcdraft/membership.go, UnacceptableQuorumLoss. In 13 s every orderer has learnt
+# of a crash, also of the leader's.
+@pytest.mark.parametrize("orderers, faults, expected", [
+    *((3, [change("crash", f"orderer{dead}", 0), change("remove", f"orderer{dead % 3 + 1}", 13)],
+       [("remove-consenter-refused", quorum_loss(2, 3))]) for dead in (1, 2, 3)),
+    (3, [change("crash", "orderer3", 0), change("remove", "orderer3", 13)],
+     [("consenter-removed", "mychannel consenters: 2")]),
+    (3, [{**change("crash", "orderer3", 0), "until": "7s"}, change("remove", "orderer2", 20)],
+     [("consenter-removed", "mychannel consenters: 2")]),
+    (4, [change("crash", "orderer4", 0), change("remove", "orderer1", 13)],
+     [("consenter-removed", "mychannel consenters: 3")]),
+    (5, [change("crash", "orderer[45]", 0), change("remove", "orderer1", 13)],
+     [("remove-consenter-refused", quorum_loss(3, 5))]),
+    (4, [change("remove", "orderer4", 0), change("crash", "orderer3", 5), change("add", "orderer4", 18)],
+     [("consenter-removed", "mychannel consenters: 3"), ("add-consenter-refused", quorum_loss(2, 3))]),
+    (2, [change("remove", "orderer2", 0), change("add", "orderer2", 13)],
+     [("consenter-removed", "mychannel consenters: 1"), ("consenter-added", "mychannel consenters: 2")])])
+def test_a_change_is_refused_if_it_would_leave_no_majority_alive(small, orderers, faults, expected):
+    small.set("workload.rounds", [{"label": "make", "operation": "CreateAsset", "txDuration": 30,
+                                   "rateControl": {"type": "fixed-rate", "opts": {"tps": 1}}}])
+    result = il.run(small.set("fabric.version", "2.5").set("fabric.orderers", orderers).set("faults", faults))
+
+    assert outcomes(result) == expected
+    assert result.transactions.sort_values("submit_s")["code"].tail(4).eq("VALID").all()
+
+
 @pytest.mark.parametrize("sdk", ["fabric-gateway", "fabric-network"])
 def test_only_the_transactions_of_a_crashed_client_fail_until_it_restarts(small, sdk):
     small.set("workload.sdk", sdk).set("faults", [{"type": "crash", "node": "client1", "at": "3s", "until": "8s"}])

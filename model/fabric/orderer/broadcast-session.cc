@@ -89,6 +89,10 @@ BroadcastSession::Judge(const OrderedEnvelope& envelope)
         const auto epoch = m_context.GetEpoch();
         verdict = envelope.IsConfigUpdate() ? filter.ProcessConfigUpdate(envelope, epoch)
                                             : filter.ProcessNormal(envelope, epoch);
+        if (envelope.IsConfigUpdate() && channel->GetChain())
+        {
+            channel->GetChain()->CheckQuorum(verdict);
+        }
     }
     m_context.environment.process->Submit(
         m_context.costs->broadcast.Of(envelope.bytes.GetSize()) + verdict.cost,

@@ -60,7 +60,9 @@ ClusterLink::GetStream(const std::string& channel, Kind kind)
 }
 
 bool
-ClusterLink::SendConsensus(const std::string& channel, const SharedBytes& raftMessage)
+ClusterLink::SendConsensus(const std::string& channel,
+                           const SharedBytes& raftMessage,
+                           const SharedBytes& metadata)
 {
     auto& sender = GetStream(channel, Kind::CONSENSUS);
     if (sender.GetWaiting() >= m_sendBuffer)
@@ -70,6 +72,10 @@ ClusterLink::SendConsensus(const std::string& channel, const SharedBytes& raftMe
     }
     fabric::ConsensusRequest request;
     request.set_channel(channel);
+    if (!metadata.IsEmpty())
+    {
+        request.set_metadata(metadata.ToString());
+    }
     const auto filled = JoinProtoBytes(EncodeMessage(request),
                                        fabric::ConsensusRequest::kPayloadFieldNumber,
                                        raftMessage);

@@ -46,8 +46,10 @@ class ClusterLink
     ClusterLink(Ptr<GrpcClient> client, uint32_t sendBuffer, Lost lost);
     ~ClusterLink();
 
-    /// @return false if the message is lost.
-    bool SendConsensus(const std::string& channel, const SharedBytes& raftMessage);
+    /// @param metadata see ActiveNodeTracker @return false if the message is lost.
+    bool SendConsensus(const std::string& channel,
+                       const SharedBytes& raftMessage,
+                       const SharedBytes& metadata);
 
     /// @param sequence of the configuration that `envelope` was validated against
     /// @param sent is called when the stream has taken the envelope; never if it ends before

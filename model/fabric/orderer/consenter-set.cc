@@ -96,6 +96,23 @@ ConsenterSet::ChooseFirstLeader(const std::string& channel) const
     return ReadVarint(reader).value_or(0) % m_state.consenters.size() + 1;
 }
 
+bool
+ConsenterSet::LosesQuorum(const std::vector<RaftConsenter>& wanted,
+                          const std::vector<uint64_t>& active) const
+{
+    const auto present = m_state.consenters.size();
+    if (wanted.size() == present || (wanted.size() > present && wanted.size() <= 2))
+    {
+        return false;
+    }
+    const std::size_t staying = std::count_if(active.begin(), active.end(), [&](uint64_t id) {
+        const auto known = m_known.find(id);
+        return Has(id) && known != m_known.end() &&
+               std::find(wanted.begin(), wanted.end(), known->second) != wanted.end();
+    });
+    return staying < wanted.size() / 2 + 1;
+}
+
 void
 ConsenterSet::Configure(const std::vector<RaftConsenter>& consenters)
 {

@@ -54,6 +54,16 @@ class ConsenterSet
     /// name.
     uint64_t ChooseFirstLeader(const std::string& channel) const;
 
+    /**
+     * A removal needs a majority of the remaining consenters alive. So does an addition, not
+     * counting the new consenter, unless that is only the second (UnacceptableQuorumLoss).
+     * @param wanted consenters of a new configuration, which adds or removes one at most
+     * @param active ids of those that are alive
+     * @return whether the change would leave too few consenters alive
+     */
+    bool LosesQuorum(const std::vector<RaftConsenter>& wanted,
+                     const std::vector<uint64_t>& active) const;
+
     /// Takes over the consenters of a new configuration.
     void Configure(const std::vector<RaftConsenter>& consenters);
 

@@ -506,7 +506,8 @@ FabricOrderer::HandleStep(const Ptr<GrpcStream>& stream, const SharedBytes& requ
         const auto channel = Find(consensus.channel());
         if (channel && channel->GetChain())
         {
-            channel->GetChain()->Receive(SharedBytes(consensus.payload()));
+            channel->GetChain()->Receive(SharedBytes(consensus.payload()),
+                                         SharedBytes(consensus.metadata()));
         }
         return;
     }

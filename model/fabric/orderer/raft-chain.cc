@@ -6,6 +6,8 @@
 
 #include "raft-chain.h"
 
+#include "fabric-common.pb.h"
+
 #include "ns3/channel-config.h"
 #include "ns3/cluster-link.h"
 #include "ns3/orderer-ledger.h"
@@ -73,7 +75,9 @@ RaftChain::RaftChain(const OrdererContext& context,
         m_restore = PendingRestore{std::move(snapshot), std::move(taken)};
         Next();
     };
-    hooks.send = [this](const RaftMessage& message) { return Send(message); };
+    hooks.send = [this](const RaftMessage& message, const SharedBytes& metadata) {
+        return Send(message, metadata);
+    };
     m_loop = std::make_unique<RaftLoop>(context, settings, raft.tickInterval, storage, hooks);
     Configure();
 }
@@ -124,11 +128,11 @@ RaftChain::SubmitForwarded(Submission submission)
 }
 
 void
-RaftChain::Receive(const SharedBytes& raftMessage)
+RaftChain::Receive(const SharedBytes& raftMessage, const SharedBytes& metadata)
 {
     if (!m_isHalted)
     {
-        m_loop->Receive(raftMessage);
+        m_loop->Receive(raftMessage, metadata);
     }
 }
 
@@ -142,6 +146,22 @@ RaftChain::ReportUnreachable()
         {
             m_loop->ReportUnreachable(id);
         }
+    }
+}
+
+void
+RaftChain::CheckQuorum(EnvelopeVerdict& verdict) const
+{
+    const auto config =
+        verdict.IsAccepted() ? OrderedEnvelope::Parse(verdict.envelope) : std::nullopt;
+    const auto wanted = config ? GetConsentersOfConfig(config->data) : std::nullopt;
+    const auto& present = m_consenters.GetState().consenters;
+    const auto active = m_loop->GetActiveNodes().value_or(present);
+    if (wanted && m_consenters.LosesQuorum(*wanted, active))
+    {
+        verdict.status = fabric::BAD_REQUEST;
+        verdict.info = std::to_string(active.size()) + " out of " + std::to_string(present.size()) +
+                       " nodes are alive, configuration will result in quorum loss";
     }
 }
 
@@ -467,8 +487,13 @@ RaftChain::Reprocess(const Submission& submission)
         return verdict;
     }
     auto filter = m_ledger.GetFilter();
-    return submission.isConfig ? filter.ProcessConfig(*envelope, m_context.GetEpoch())
-                               : filter.ProcessNormal(*envelope, m_context.GetEpoch());
+    if (!submission.isConfig)
+    {
+        return filter.ProcessNormal(*envelope, m_context.GetEpoch());
+    }
+    auto verdict = filter.ProcessConfig(*envelope, m_context.GetEpoch());
+    CheckQuorum(verdict);
+    return verdict;
 }
 
 // chain.go, ordered: a leader does not order its own removal.
@@ -750,13 +775,14 @@ RaftChain::Configure()
 }
 
 bool
-RaftChain::Send(const RaftMessage& message)
+RaftChain::Send(const RaftMessage& message, const SharedBytes& metadata)
 {
     const auto consenter = m_consenters.GetKnown().find(message.to);
     const auto link = consenter == m_consenters.GetKnown().end()
                           ? nullptr
                           : m_cluster.Find(consenter->second.address);
-    return link && link->SendConsensus(m_ledger.GetConfig().channel, EncodeRaftMessage(message));
+    return link &&
+           link->SendConsensus(m_ledger.GetConfig().channel, EncodeRaftMessage(message), metadata);
 }
 
 } // namespace iotledger

@@ -86,10 +86,14 @@ class RaftChain
     void Submit(Submission submission);
     /// Queues an envelope that another orderer has sent on.
     void SubmitForwarded(Submission submission);
-    /// Hands a message of another orderer to Raft.
-    void Receive(const SharedBytes& raftMessage);
+    /// Hands a message of another orderer to Raft. @param metadata that came with it
+    void Receive(const SharedBytes& raftMessage, const SharedBytes& metadata);
     /// Reports to Raft each consenter to which there is no connection.
     void ReportUnreachable();
+
+    /// Turns @p verdict, which is on a configuration, into a refusal if too few of the new
+    /// consenters are alive (chain.go, ValidateConsensusMetadata).
+    void CheckQuorum(EnvelopeVerdict& verdict) const;
 
     bool IsErrored() const; //!< it knows no leader, and there are more than two consenters
     bool IsLeader() const;
@@ -148,7 +152,7 @@ class RaftChain
     void HandleRestore(const RaftSnapshot& snapshot);
     void WritePulled(const OrderedBlock& block, std::function<void()> next);
     void Configure();
-    bool Send(const RaftMessage& message);
+    bool Send(const RaftMessage& message, const SharedBytes& metadata);
 
     const OrdererContext& m_context;
     OrdererCluster& m_cluster;

@@ -66,6 +66,7 @@ void
 RaftLoop::Bootstrap(const std::vector<uint64_t>& voters)
 {
     m_node.Bootstrap(voters);
+    m_tracker.Bootstrap();
 }
 
 void
@@ -83,13 +84,19 @@ RaftLoop::Start(bool campaigns)
 }
 
 void
-RaftLoop::Receive(const SharedBytes& bytes)
+RaftLoop::Receive(const SharedBytes& bytes, const SharedBytes& metadata)
 {
-    m_thread->Submit(m_context.costs->receive.Of(bytes.GetSize()), m_life.Bind([this, bytes] {
+    const Time cost = m_context.costs->receive.Of(bytes.GetSize());
+    m_thread->Submit(cost, m_life.Bind([this, bytes, metadata] {
         const auto message = DecodeRaftMessage(bytes);
         if (message && message->to == m_id)
         {
             m_node.Step(*message);
+            if (message->type == RaftMessageType::HEARTBEAT &&
+                message->from == m_node.GetStatus().softState.leader)
+            {
+                m_tracker.TakeReport(metadata);
+            }
             Proceed();
         }
     }));
@@ -154,6 +161,12 @@ RaftLoop::GetStatus() const
     return m_node.GetStatus();
 }
 
+const ActiveNodeTracker::Nodes&
+RaftLoop::GetActiveNodes() const
+{
+    return m_tracker.GetActive();
+}
+
 void
 RaftLoop::Tick()
 {
@@ -163,8 +176,15 @@ RaftLoop::Tick()
         m_hasMissedTick = true;
         return;
     }
-    m_node.Tick();
+    TickNode();
     Proceed();
+}
+
+void
+RaftLoop::TickNode()
+{
+    m_tracker.Check(m_node.GetStatus()); // first, because a tick may forget who is active
+    m_node.Tick();
 }
 
 void
@@ -300,7 +320,7 @@ RaftLoop::Finish()
     m_isBusy = false;
     if (std::exchange(m_hasMissedTick, false))
     {
-        m_node.Tick();
+        TickNode();
     }
     Proceed();
 }
@@ -310,7 +330,9 @@ RaftLoop::Transmit(const std::vector<RaftMessage>& messages)
 {
     for (const auto& message : messages)
     {
-        const bool isSent = m_hooks.send(message);
+        const bool isHeartbeat = message.type == RaftMessageType::HEARTBEAT;
+        const bool isSent =
+            m_hooks.send(message, isHeartbeat ? m_tracker.MakeReport() : SharedBytes());
         if (!isSent)
         {
             m_node.ReportUnreachable(message.to);

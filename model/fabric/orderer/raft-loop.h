@@ -7,6 +7,7 @@
 #ifndef RAFT_LOOP_H
 #define RAFT_LOOP_H
 
+#include "ns3/active-node-tracker.h"
 #include "ns3/event-id.h"
 #include "ns3/lifeline.h"
 #include "ns3/orderer-context.h"
@@ -35,7 +36,6 @@ namespace iotledger
  *
  * Source: Hyperledger Fabric v2.4.3, orderer/consensus/etcdraft/node.go (run, send, takeSnapshot)
  * and storage.go (Store, TakeSnapshot).
- * Left out: the tracker of active nodes, a metric.
  */
 class RaftLoop
 {
@@ -54,7 +54,8 @@ class RaftLoop
     {
         std::function<void(Apply apply, Taken taken)> apply;
         std::function<void(RaftSnapshot snapshot, Taken taken)> restore;
-        std::function<bool(const RaftMessage&)> send; //!< returns false if it is lost
+        /// Returns false if the message is lost.
+        std::function<bool(const RaftMessage& message, const SharedBytes& metadata)> send;
     };
 
     /// @param storage outlives the loop
@@ -72,8 +73,8 @@ class RaftLoop
     /// @param campaigns whether it stands for election every two heartbeats until there is a leader
     void Start(bool campaigns);
 
-    /// Decodes a RaftMessage and hands it to the node.
-    void Receive(const SharedBytes& message);
+    /// Decodes a RaftMessage and hands it to the node. @param metadata that came with it
+    void Receive(const SharedBytes& message, const SharedBytes& metadata);
     void Propose(SharedBytes data, std::function<void(bool isTaken)> done);
     void ProposeConfChange(const RaftConfChange& change);
     const std::vector<uint64_t>& ApplyConfChange(const RaftConfChange& change);
@@ -85,9 +86,11 @@ class RaftLoop
 
     uint64_t GetStoredIndex() const; //!< of the last entry on disk
     RaftStatus GetStatus() const;
+    const ActiveNodeTracker::Nodes& GetActiveNodes() const;
 
   private:
     void Tick();
+    void TickNode();
     void Campaign();
     void Proceed(); //!< takes the next RaftReady, unless one is being worked on
     void Store();
@@ -103,6 +106,7 @@ class RaftLoop
     RaftStorage& m_storage;
     Hooks m_hooks;
     RaftNode m_node;
+    ActiveNodeTracker m_tracker;
     uint64_t m_id;
     Ptr<Strand> m_thread; //!< takes incoming messages in order
     uint32_t m_heartbeatTick;

@@ -37,7 +37,7 @@ class LedgerDraw(Draw):
             "fabric.orderers": values.draw(rows["fabric.orderers"], source),
             "fabric.organizations": [
                 {"name": f"Org{number}", "peers": source.choice((1, 1, 2, 3))}
-                for number in range(1, source.choice((1, 2, 2, 3)) + 1)],
+                for number in range(1, source.choice((1, 2, 2, 2, 3, 3, 7)) + 1)],
             "workload.workers": self.workers,
             "workload.clients": self.workers + source.choice((0, 1, 5)),
         }
@@ -130,7 +130,8 @@ class LedgerDraw(Draw):
         orderers = ["leader", *self.orderers]
         kinds = (("crash", [*orderers, *self.peers], ""), ("compromise", orderers, "lie"),
                  ("forge-endorsement", self.clients, "forgery"), ("replay", self.clients, ""),
-                 ("revoke", self.clients, ""), ("expire", self.clients, ""))
+                 ("revoke", self.clients, ""), ("expire", self.clients, ""),
+                 ("remove-consenter", orderers, ""))
         faults = []
         for _ in range(self.source.randint(1, 3)):
             at = self.source.choice((0, 1, 3, 10))

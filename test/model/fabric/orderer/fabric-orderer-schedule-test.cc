@@ -212,10 +212,25 @@ class OrdererSchedule : public OrdererWorld
         {
             Simulator::Schedule(MilliSeconds(at), [this] { Act(); });
         }
-        Simulator::Schedule(MilliSeconds(3000 + Draw(8000)), [this] {
-            std::vector<uint32_t> all(Count());
-            std::iota(all.begin(), all.end(), 0);
-            ChangeConsenters(std::min(FindLeader(), Count() - 1), all);
+        Simulator::Schedule(MilliSeconds(3000 + Draw(8000)), [this] { Join(); });
+    }
+
+    /// Adds the last consenter, and tries again while it is refused, as when too few are alive.
+    void Join()
+    {
+        std::vector<uint32_t> all(Count());
+        std::iota(all.begin(), all.end(), 0);
+        const auto earlier = m_outcomes.size();
+        ChangeConsenters(std::min(FindLeader(), Count() - 1), all);
+        Simulator::Schedule(MilliSeconds(500), [this, earlier] {
+            for (auto i = earlier; i < m_outcomes.size(); ++i)
+            {
+                if (m_outcomes[i].id == "config" && !m_outcomes[i].info.empty())
+                {
+                    Join();
+                    return;
+                }
+            }
         });
     }
 
