@@ -234,7 +234,8 @@ class Profiles
             throw ScenarioError(
                 m_profiles.location,
                 "Profiles",
-                "a profile of " + ListNames(names),
+                names.empty() ? "a profile, but this section has none"
+                              : "a profile of " + ListNames(names),
                 profile,
                 names.empty() ? "" : "nearest: " + FindNearestName(profile, names).first);
         }
@@ -301,8 +302,15 @@ class Profiles
         }
         if (section.Find("Application") == nullptr)
         {
-            const auto hasIt = [](const auto& other) { return FindField(other, "Application"); };
-            section.Refuse("Application", "a profile with this section: " + ListNames(List(hasIt)));
+            const auto others = List([](const ScenarioValue& other) {
+                const auto* application = FindField(other, "Application");
+                return application && application->kind != ScenarioValue::Kind::NOTHING;
+            });
+            section.Refuse("Application",
+                           others.empty() ? "the organisations of a channel here (no profile of "
+                                            "this file has an Application, so it describes no "
+                                            "channel)"
+                                          : "a profile with this section: " + ListNames(others));
         }
         return profile;
     }
