@@ -32,6 +32,82 @@ EndorsementPlan::EndorsementPlan(std::vector<Layout> layouts, Groups groups)
     }
 }
 
+EndorsementPlan::EndorsementPlan(Groups groups, Source source)
+    : EndorsementPlan(std::vector<Layout>(), std::move(groups))
+{
+    m_source = std::move(source);
+    AddLayout();
+}
+
+bool
+EndorsementPlan::IsPossible() const
+{
+    return std::any_of(m_layouts.begin(), m_layouts.end(), [this](const Open& layout) {
+        return HasPeersFor(layout);
+    });
+}
+
+bool
+EndorsementPlan::HasPeersFor(const Open& layout) const
+{
+    return std::all_of(layout.missing.begin(), layout.missing.end(), [this](const auto& wanted) {
+        const auto left = m_left.find(wanted.first);
+        return left != m_left.end() && left->second.size() >= wanted.second;
+    });
+}
+
+bool
+EndorsementPlan::AddLayout()
+{
+    Layout available;
+    for (const auto& [group, endorsement] : m_endorsed)
+    {
+        available[group]++;
+    }
+    auto layout = available.empty() ? std::nullopt : m_source(available); // these may be enough
+    if (!layout)
+    {
+        for (const auto& [group, peers] : m_left)
+        {
+            available[group] += static_cast<uint32_t>(peers.size());
+        }
+        layout = m_source(available);
+    }
+    if (!layout || layout->empty())
+    {
+        m_source = nullptr;
+        return false;
+    }
+    m_layouts.push_back({std::move(*layout), {}, false});
+    for (const auto& [group, endorsement] : m_endorsed)
+    {
+        Credit(m_layouts.size() - 1, group, endorsement);
+    }
+    return true;
+}
+
+void
+EndorsementPlan::Credit(std::size_t layout,
+                        const std::string& group,
+                        const SharedBytes& endorsement)
+{
+    auto& open = m_layouts[layout];
+    const auto wanted = open.missing.find(group);
+    if (open.isAbandoned || wanted == open.missing.end())
+    {
+        return;
+    }
+    open.endorsements.push_back(endorsement);
+    if (--wanted->second == 0)
+    {
+        open.missing.erase(wanted);
+    }
+    if (open.missing.empty())
+    {
+        m_complete = layout;
+    }
+}
+
 std::string
 EndorsementPlan::FindGroup(uint32_t peer) const
 {
@@ -42,16 +118,10 @@ EndorsementPlan::FindGroup(uint32_t peer) const
 std::vector<uint32_t>
 EndorsementPlan::TakeEndorsers()
 {
-    for (; m_next < m_layouts.size(); m_next++)
+    for (; m_next < m_layouts.size() || (m_source && AddLayout()); m_next++)
     {
         auto& layout = m_layouts[m_next];
-        const bool isPossible =
-            !layout.isAbandoned &&
-            std::all_of(layout.missing.begin(), layout.missing.end(), [this](const auto& wanted) {
-                const auto left = m_left.find(wanted.first);
-                return left != m_left.end() && left->second.size() >= wanted.second;
-            });
-        if (!isPossible)
+        if (layout.isAbandoned || !HasPeersFor(layout))
         {
             layout.isAbandoned = true;
             continue;
@@ -107,21 +177,11 @@ EndorsementPlan::Add(uint32_t peer, const SharedBytes& payload, SharedBytes endo
     }
     for (auto i = m_next; i < m_layouts.size() && !m_complete; i++)
     {
-        auto& layout = m_layouts[i];
-        const auto wanted = layout.missing.find(group);
-        if (layout.isAbandoned || wanted == layout.missing.end())
-        {
-            continue;
-        }
-        layout.endorsements.push_back(endorsement);
-        if (--wanted->second == 0)
-        {
-            layout.missing.erase(wanted);
-        }
-        if (layout.missing.empty())
-        {
-            m_complete = i;
-        }
+        Credit(i, group, endorsement);
+    }
+    if (m_source)
+    {
+        m_endorsed.emplace_back(group, std::move(endorsement));
     }
     return true;
 }

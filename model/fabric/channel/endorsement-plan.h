@@ -11,9 +11,11 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace ns3
@@ -39,10 +41,19 @@ class EndorsementPlan
     using Layout = std::map<std::string, uint32_t>; //!< how many peers, by group
     using Groups = std::map<std::string, std::vector<uint32_t>>;
 
+    /// @return a layout that needs no more peers than are @p available; none if there is none
+    using Source = std::function<std::optional<Layout>(const Layout& available)>;
+
     EndorsementPlan(std::vector<Layout> layouts, Groups groups);
 
+    /// A plan that asks @p source for each layout when it needs one.
+    EndorsementPlan(Groups groups, Source source);
+
+    /// @return whether the peers that are left could satisfy a layout; ask before any is taken
+    bool IsPossible() const;
+
     /// Takes the peers that are missing for the next layout that can still be satisfied.
-    /// @return none when no layout is left
+    /// @return none when no layout is left, or if the plan turns out to be complete
     std::vector<uint32_t> TakeEndorsers();
 
     /// Takes another peer of the same group in place of @p failed. @return none if the group has
@@ -69,11 +80,16 @@ class EndorsementPlan
     };
 
     std::string FindGroup(uint32_t peer) const;
+    bool HasPeersFor(const Open& layout) const;
+    bool AddLayout(); //!< of m_source. @return false if it has none
+    void Credit(std::size_t layout, const std::string& group, const SharedBytes& endorsement);
 
     std::vector<Open> m_layouts;
     std::map<std::string, std::vector<uint32_t>> m_left; //!< by group: peers not asked yet
     std::map<uint32_t, std::string> m_groupOf;
     std::size_t m_next{0}; //!< index of the layout that is tried
+    Source m_source;       //!< null: m_layouts has all
+    std::vector<std::pair<std::string, SharedBytes>> m_endorsed; //!< group and endorsement
     std::optional<SharedBytes> m_payload;
     std::optional<std::size_t> m_complete; //!< index of the layout satisfied
 };

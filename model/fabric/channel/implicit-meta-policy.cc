@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <utility>
 
 namespace ns3
@@ -38,23 +39,6 @@ FindThreshold(ImplicitMetaRule rule, std::size_t groups)
         break;
     }
     return groups / 2 + 1;
-}
-
-/// @return the index of @p principal in @p principals, added if it is not there.
-int32_t
-FindPosition(std::vector<MspPrincipal>& principals, const MspPrincipal& principal)
-{
-    const auto encoded = principal.Encode();
-    const auto found =
-        std::find_if(principals.begin(), principals.end(), [&encoded](const MspPrincipal& other) {
-            return other.Encode() == encoded;
-        });
-    const auto position = found - principals.begin();
-    if (found == principals.end())
-    {
-        principals.push_back(principal);
-    }
-    return static_cast<int32_t>(position);
 }
 
 void
@@ -133,6 +117,7 @@ ImplicitMetaPolicy::ToSignaturePolicy() const
     SignaturePolicy::Rule rule;
     rule.required = static_cast<int32_t>(m_threshold);
     std::vector<MspPrincipal> principals;
+    std::map<std::string, int32_t> known; // indices in principals, by encoding
     for (const auto& subPolicy : m_subPolicies)
     {
         SignaturePolicy::Rule part;
@@ -143,7 +128,13 @@ ImplicitMetaPolicy::ToSignaturePolicy() const
             std::vector<int32_t> positions;
             for (const auto& principal : policy.GetPrincipals())
             {
-                positions.push_back(FindPosition(principals, principal));
+                const auto [entry, isNew] = known.emplace(principal.Encode().ToString(),
+                                                          static_cast<int32_t>(principals.size()));
+                if (isNew)
+                {
+                    principals.push_back(principal);
+                }
+                positions.push_back(entry->second);
             }
             part = policy.GetRule();
             Renumber(part, positions);

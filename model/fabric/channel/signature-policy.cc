@@ -7,10 +7,12 @@
 #include "signature-policy.h"
 
 #include "fabric-msp.pb.h"
+#include "layout-sampler.h"
 #include "signature-policy-parser.h"
 
 #include "ns3/fabric-message.h"
 
+#include <algorithm>
 #include <numeric>
 #include <set>
 #include <utility>
@@ -64,77 +66,42 @@ DecodeRule(const fabric::SignaturePolicyRule& message, int principals, Signature
 using Layout = SignaturePolicy::Layout;
 using Layouts = std::vector<Layout>;
 
-/// @return the sums of each layout in @p first and each in @p second, up to MAX_LAYOUTS.
-Layouts
-Combine(const Layouts& first, const Layouts& second)
-{
-    Layouts sums;
-    for (const auto& a : first)
-    {
-        for (const auto& b : second)
-        {
-            if (sums.size() >= SignaturePolicy::MAX_LAYOUTS)
-            {
-                return sums;
-            }
-            auto sum = a;
-            for (const auto& [mspId, count] : b)
-            {
-                sum[mspId] += count;
-            }
-            sums.push_back(std::move(sum));
-        }
-    }
-    return sums;
-}
-
+/// Appends to @p layouts, up to MAX_LAYOUTS, each sum of @p sum and of layouts that meet
+/// @p required of the parts from @p next on. It leaves @p sum as it was.
 void
-Append(Layouts& layouts, Layouts&& more)
-{
-    for (auto& layout : more)
-    {
-        if (layouts.size() < SignaturePolicy::MAX_LAYOUTS)
-        {
-            layouts.push_back(std::move(layout));
-        }
-    }
-}
-
-/// @return whether there are more than MAX_LAYOUTS ways to take @p required of @p parts.
-bool
-HasTooManyWays(std::size_t parts, int32_t required)
-{
-    double ways = 1; // one factor after the other, each a binomial coefficient
-    for (int32_t taken = 1; taken <= required; taken++)
-    {
-        ways = ways * static_cast<double>(parts - required + taken) / taken;
-        if (ways > SignaturePolicy::MAX_LAYOUTS)
-        {
-            return true;
-        }
-    }
-    return false;
-}
-
-/// @return the layouts that meet @p required of the parts from @p next on.
-Layouts
-Choose(const std::vector<Layouts>& parts, std::size_t next, int32_t required)
+Choose(const std::vector<Layouts>& parts,
+       std::size_t next,
+       int32_t required,
+       Layout& sum,
+       Layouts& layouts)
 {
     if (required <= 0)
     {
-        return {Layout()};
+        layouts.push_back(sum);
+        return;
     }
-    Layouts layouts;
-    const auto last = static_cast<int64_t>(parts.size()) - required;
-    for (auto i = next; static_cast<int64_t>(i) <= last; i++)
+    for (auto i = next; i + required <= parts.size(); i++)
     {
-        if (layouts.size() >= SignaturePolicy::MAX_LAYOUTS)
+        for (const auto& layout : parts[i])
         {
-            break;
+            if (layouts.size() >= SignaturePolicy::MAX_LAYOUTS)
+            {
+                return;
+            }
+            for (const auto& [mspId, count] : layout)
+            {
+                sum[mspId] += count;
+            }
+            Choose(parts, i + 1, required - 1, sum, layouts);
+            for (const auto& [mspId, count] : layout)
+            {
+                if ((sum[mspId] -= count) == 0)
+                {
+                    sum.erase(mspId);
+                }
+            }
         }
-        Append(layouts, Combine(parts[i], Choose(parts, i + 1, required - 1)));
     }
-    return layouts;
 }
 
 Layouts
@@ -151,19 +118,19 @@ FindLayouts(const SignaturePolicy::Rule& rule,
         }
         return {{{principal.GetMspId(), 1}}};
     }
-    auto kept = rule.parts;
-    while (rule.required < static_cast<int64_t>(kept.size()) &&
-           HasTooManyWays(kept.size(), rule.required))
-    {
-        const auto last = static_cast<uint32_t>(kept.size()) - 1;
-        kept.erase(kept.begin() + (draw ? draw(last + 1) : last));
-    }
+    auto kept = rule;
+    LimitCombinations(kept, draw);
     std::vector<Layouts> parts;
-    for (const auto& part : kept)
+    for (const auto& part : kept.parts)
     {
         parts.push_back(FindLayouts(part, principals, draw));
     }
-    return Choose(parts, 0, rule.required);
+    // Parts that cannot be met would only lead Choose into dead ends.
+    parts.erase(std::remove(parts.begin(), parts.end(), Layouts()), parts.end());
+    Layout sum;
+    Layouts layouts;
+    Choose(parts, 0, rule.required, sum, layouts);
+    return layouts;
 }
 
 uint64_t
@@ -172,21 +139,6 @@ CountSignatures(const Layout& layout)
     return std::accumulate(layout.begin(), layout.end(), uint64_t{0}, [](auto sum, auto& entry) {
         return sum + entry.second;
     });
-}
-
-/// Whether @p large has all signatures that @p small asks for.
-bool
-IsWithin(const Layout& small, const Layout& large)
-{
-    for (const auto& [mspId, count] : small)
-    {
-        const auto found = large.find(mspId);
-        if (found == large.end() || found->second < count)
-        {
-            return false;
-        }
-    }
-    return true;
 }
 
 } // namespace

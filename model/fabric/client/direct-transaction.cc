@@ -11,6 +11,7 @@
 
 #include "ns3/fabric-message.h"
 #include "ns3/fabric-proposal.h"
+#include "ns3/layout-sampler.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -120,9 +121,20 @@ DirectTransaction::Plan(const DiscoveredChannel& channel)
             m_endorsers.push_back(endorser.name);
         }
     }
-    auto layouts = channel.layouts;
-    ShuffleBy(draw, layouts);
-    m_plan.emplace(std::move(layouts), std::move(groups));
+    if (channel.layouts.size() > MAX_LISTED_LAYOUTS)
+    {
+        // The client keeps what it has discovered until it crashes, which ends this transaction.
+        m_plan.emplace(std::move(groups),
+                       [&channel, draw](const EndorsementPlan::Layout& available) {
+                           return PickLayout(channel.layouts, available, draw);
+                       });
+    }
+    else
+    {
+        auto layouts = channel.layouts;
+        ShuffleBy(draw, layouts);
+        m_plan.emplace(std::move(layouts), std::move(groups));
+    }
     m_orderers = channel.orderers;
     ShuffleBy(draw, m_orderers);
     m_peers = m_direct.GetEventPeers(channel);
@@ -133,6 +145,11 @@ void
 DirectTransaction::AskNextLayout()
 {
     const auto endorsers = m_plan->TakeEndorsers();
+    if (m_plan->IsComplete())
+    {
+        CompareEndorsements();
+        return;
+    }
     if (endorsers.empty())
     {
         Fail(GrpcCode::ABORTED,

@@ -10,7 +10,7 @@
 #include "peer-runtime.h"
 
 #include "ns3/fabric-message.h"
-#include "ns3/signature-policy.h"
+#include "ns3/layout-sampler.h"
 
 #include <algorithm>
 #include <utility>
@@ -23,29 +23,45 @@ namespace iotledger
 namespace
 {
 
-bool
-IsPossible(const EndorsementPlan::Layout& layout, const PeerDirectory::Groups& groups)
+/// @return the endorsement policies of @p chaincodes; none if one of them has no policy.
+std::vector<SignaturePolicy>
+FindEndorsementPolicies(PeerChannel& channel, const std::vector<std::string>& chaincodes)
 {
-    return std::all_of(layout.begin(), layout.end(), [&groups](const auto& wanted) {
-        const auto group = groups.find(wanted.first);
-        return group != groups.end() && group->second.size() >= wanted.second;
-    });
+    std::vector<SignaturePolicy> policies;
+    for (const auto& chaincode : chaincodes)
+    {
+        const auto policy = channel.FindEndorsementPolicy(chaincode);
+        if (!policy)
+        {
+            return {};
+        }
+        policies.push_back(policy->ToSignaturePolicy());
+    }
+    return policies;
 }
 
-/// @return the layouts that meet the endorsement policies of all @p chaincodes, in random order,
-/// but those with the organisation @p preferred first (registry.go, endorsementPlan).
-std::vector<EndorsementPlan::Layout>
-SortLayouts(const PeerRuntime& runtime,
-            PeerChannel& channel,
-            const std::vector<std::string>& chaincodes,
-            const std::string& preferred)
+/// @return a plan with the layouts that meet the endorsement policies of all @p chaincodes, in
+/// random order, but those with the organisation @p preferred first (registry.go, endorsementPlan).
+EndorsementPlan
+PlanEndorsement(const PeerRuntime& runtime,
+                PeerChannel& channel,
+                const std::vector<std::string>& chaincodes,
+                const std::string& preferred,
+                EndorsementPlan::Groups groups)
 {
-    auto layouts = FindLayouts(runtime, channel, chaincodes);
+    const auto draw = [&runtime](uint32_t bound) { return runtime.Draw(bound); };
+    auto policies = FindEndorsementPolicies(channel, chaincodes);
+    if (LayoutSampler::IsNeeded(policies))
+    {
+        return {std::move(groups), LayoutSampler(std::move(policies), preferred, draw)};
+    }
+    auto layouts =
+        policies.empty() ? std::vector<EndorsementPlan::Layout>() : ListLayouts(policies, draw);
     runtime.Shuffle(layouts);
     std::stable_partition(layouts.begin(), layouts.end(), [&preferred](const auto& layout) {
         return layout.count(preferred) > 0;
     });
-    return layouts;
+    return {std::move(layouts), std::move(groups)};
 }
 
 } // namespace
@@ -55,31 +71,12 @@ FindLayouts(const PeerRuntime& runtime,
             PeerChannel& channel,
             const std::vector<std::string>& chaincodes)
 {
-    const auto draw = [&runtime](uint32_t bound) { return runtime.Draw(bound); };
-
-    std::vector<EndorsementPlan::Layout> layouts{{}};
-    for (const auto& chaincode : chaincodes)
+    const auto policies = FindEndorsementPolicies(channel, chaincodes);
+    if (policies.empty())
     {
-        const auto policy = channel.FindEndorsementPolicy(chaincode);
-        if (!policy)
-        {
-            return {};
-        }
-        std::vector<EndorsementPlan::Layout> combined;
-        for (const auto& own : policy->ToSignaturePolicy().GetLayouts(draw))
-        {
-            for (auto layout : layouts)
-            {
-                for (const auto& [msp, count] : own)
-                {
-                    layout[msp] = std::max(layout[msp], count);
-                }
-                combined.push_back(std::move(layout));
-            }
-        }
-        layouts = std::move(combined);
+        return {};
     }
-    return layouts;
+    return ListLayouts(policies, [&runtime](uint32_t bound) { return runtime.Draw(bound); });
 }
 
 GatewayEndorsement::GatewayEndorsement(const PeerRuntime& runtime,
@@ -133,10 +130,12 @@ GatewayEndorsement::Start()
     }
     else
     {
-        EndorsementPlan plan(
-            SortLayouts(m_runtime, m_channel, {m_unpacked.chaincode}, m_directory.GetMsp()),
-            groups);
-        m_firstChoices = plan.TakeEndorsers();
+        m_firstChoices = PlanEndorsement(m_runtime,
+                                         m_channel,
+                                         {m_unpacked.chaincode},
+                                         m_directory.GetMsp(),
+                                         groups)
+                             .TakeEndorsers();
         m_firstChoices.resize(std::min<std::size_t>(m_firstChoices.size(), 1));
     }
     if (m_firstChoices.empty())
@@ -196,20 +195,14 @@ GatewayEndorsement::MakePlan(uint32_t first, const fabric::ProposalResponse& res
             preferred = msp;
         }
     }
-    auto layouts = SortLayouts(m_runtime, m_channel, chaincodes, preferred);
-    layouts.erase(
-        std::remove_if(layouts.begin(),
-                       layouts.end(),
-                       [&groups](const auto& layout) { return !IsPossible(layout, groups); }),
-        layouts.end());
-    if (layouts.empty())
+    m_plan = PlanEndorsement(m_runtime, m_channel, chaincodes, preferred, std::move(groups));
+    if (!m_plan->IsPossible())
     {
         m_done({GrpcCode::FAILED_PRECONDITION,
                 "failed to select a set of endorsers that satisfy the endorsement policy"},
                {});
         return;
     }
-    m_plan.emplace(std::move(layouts), std::move(groups));
     m_plan->Add(first,
                 SharedBytes(std::string_view(response.payload())),
                 EncodeMessage(response.endorsement()));
@@ -219,12 +212,12 @@ GatewayEndorsement::MakePlan(uint32_t first, const fabric::ProposalResponse& res
 void
 GatewayEndorsement::AskNextLayout()
 {
+    const auto peers = m_plan->IsComplete() ? std::vector<uint32_t>() : m_plan->TakeEndorsers();
     if (m_plan->IsComplete())
     {
         Finish();
         return;
     }
-    const auto peers = m_plan->TakeEndorsers();
     if (peers.empty())
     {
         m_done({GrpcCode::ABORTED,
