@@ -603,7 +603,17 @@ BindState(py::module_& module)
         found->Close();
         return pairs;
     };
-    py::register_exception<ChaincodeError>(module, "ChaincodeError");
+    static const py::handle refusal = py::exception<ChaincodeError>(module, "ChaincodeError");
+    py::register_exception_translator([](std::exception_ptr thrown) {
+        try
+        {
+            std::rethrow_exception(std::move(thrown));
+        }
+        catch (const ChaincodeError& error) // what() would end at a composite key's zero byte
+        {
+            PyErr_SetObject(refusal.ptr(), PythonRun::ToPython(error.GetMessage()).ptr());
+        }
+    });
     py::class_<StubHandle>(module,
                            "Stub",
                            "The state during a chaincode's call; iotledger.State wraps it.")
@@ -619,6 +629,16 @@ BindState(py::module_& module)
         .def("range",
              [](const StubHandle& stub, Text start, Text end) {
                  return take(stub.Get().GetStateByRange(start, end));
+             })
+        .def("composite_range",
+             [](const StubHandle& stub, Text type, const std::vector<std::string>& attributes) {
+                 return take(stub.Get().GetStateByPartialCompositeKey(type, attributes));
+             })
+        .def("composite_key",
+             [](const StubHandle& /* stub */,
+                Text type,
+                const std::vector<std::string>& attributes) {
+                 return ChaincodeStub::CreateCompositeKey(type, attributes);
              })
         .def("history",
              [](const StubHandle& stub, Text key) {

@@ -14,6 +14,7 @@ from .values import to_bytes, to_line, to_text
 
 T = TypeVar("T")
 LAST = "\U0010ffff"  # sorts after all other characters
+SEPARATOR = "\0"  # begins a composite key, and ends each of its parts
 
 
 class State:
@@ -63,15 +64,41 @@ class State:
     __iter__ = None  # else Python would ask for the keys 0, 1, 2 …
 
     def range(self, start: str = "", end: str = "") -> list[tuple[str, str]]:
-        """Keys and values from `start` up to `end`, without `end`; by default all.
+        """Keys and values from `start` up to `end`, without `end`; by default all but the composite keys.
 
         The transaction is invalid if another one changes this range before it is committed.
         """
         return [(to_text(key), to_text(value)) for key, value in self._stub.range(_key(start), _key(end))]
 
     def items(self, prefix: str = "") -> list[tuple[str, str]]:
-        """The `range` of the keys that begin with `prefix`."""
-        return self.range(prefix, prefix and prefix + LAST)
+        """The keys that begin with `prefix`, and their values. A `composite_key` is a prefix, too:
+
+            state[state.composite_key("colour", "red", name)] = "1"
+            names = [state.split_key(key)[-1] for key, _ in state.items(state.composite_key("colour", "red"))]
+
+        That is Fabric's GetStateByPartialCompositeKey. If the prefix ends within an attribute, the transaction reads
+        all keys that have the attributes before it.
+        """
+        parts = _key(prefix).split(SEPARATOR)
+        if parts[0] or len(parts) < 3:
+            return self.range(prefix, prefix and _key(prefix) + LAST)
+        found = ((to_text(key), to_text(value)) for key, value in self._stub.composite_range(parts[1], parts[2:-1]))
+        return [(key, value) for key, value in found if key.startswith(prefix)]
+
+    def composite_key(self, object_type: str, *attributes: str | int) -> str:
+        """The key of a type and its attributes, as Fabric's CreateCompositeKey makes it.
+
+        The call is refused if a part has the character U+0000 or U+10FFFF.
+        """
+        return self._stub.composite_key(_key(object_type), [_key(attribute) for attribute in attributes])
+
+    @staticmethod
+    def split_key(key: str) -> list[str]:
+        """The type and the attributes of a `composite_key`. The call is refused if it is another key."""
+        first, *parts = key.split(SEPARATOR)
+        if first or len(parts) < 2 or parts[-1]:
+            raise Refused(f"not a composite key: {key!r}")
+        return parts[:-1]
 
     def history(self, key: str) -> list[str | None]:
         """All values that a key has had, the latest first; None where it was deleted."""
