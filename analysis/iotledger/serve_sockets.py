@@ -35,6 +35,7 @@ class Kind(enum.IntEnum):
     RESUME = 6
     WARNING = 7
     STOP = 8
+    CLOCK = 9
 
 
 @dataclass
@@ -70,6 +71,7 @@ class Sockets:
         self._watched: dict[int, Connection] = {}  # by file
         self._lingering: dict[int, float] = {}  # until when, by number
         self._of_programs = 0
+        self._second = 0  # of the real clock, that the simulation was told last
         self._warned: set[str] = set()
         self._epoll = select.epoll()
         for file in self._listeners:
@@ -132,6 +134,9 @@ class Sockets:
 
     def feed(self, kind: Kind, connection: int = 0, data: bytes = b"") -> None:
         """Tells the simulation of something that happens now."""
+        if kind == Kind.DATA and (second := int(time.time())) != self._second:  # peers check time stamps by it
+            self._second = second
+            self.feed(Kind.CLOCK, 0, b"%d" % second)
         self._ports.feed(kind, connection, data, self.clock())
 
     def warn(self, event: str, detail: str) -> None:

@@ -5,6 +5,7 @@
  */
 
 #include "ns3/boolean.h"
+#include "ns3/external-client.h"
 #include "ns3/guest-listener.h"
 #include "ns3/ledger-part.h"
 #include "ns3/pem-encoding.h"
@@ -14,8 +15,10 @@
 #include "ns3/simulation.h"
 #include "ns3/strand.h"
 #include "ns3/string.h"
+#include "ns3/tls-message-channel.h"
 
 #include <algorithm>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -31,7 +34,8 @@ namespace
  * real programs.
  *
  * Their files lie where cryptogen puts them in fabric-samples/test-network, so that the samples'
- * applications find them.
+ * applications find them. These ask for peer0, while simulated peers count from 1. So the first
+ * served peer of each organisation also has that name.
  */
 class GuestLedgerPart : public SimulationPart
 {
@@ -51,6 +55,7 @@ class GuestLedgerPart : public SimulationPart
         {
             IssueUsers(organization);
         }
+        std::set<std::string> served; // organisations
         for (const auto& peer : m_fabric.GetPeers())
         {
             auto environment = peer->GetEnvironment();
@@ -69,9 +74,12 @@ class GuestLedgerPart : public SimulationPart
             }
             if (isServed)
             {
+                const bool isPeer0 =
+                    served.insert(participant.organization).second && !ReplaysVersion1();
                 m_listeners.push_back(CreateObject<GuestListener>(
                     environment.transport,
-                    m_hasTls ? MakeTls(participant, stream) : m_network.transport));
+                    m_hasTls ? MakeTls(participant, isPeer0, stream) : m_network.transport,
+                    [this](Ptr<MessageChannel> channel) { return Introduce(channel); }));
                 environment.transport = m_listeners.back();
                 peer->SetEnvironment(environment);
                 stream += 2;
@@ -88,6 +96,24 @@ class GuestLedgerPart : public SimulationPart
     }
 
   private:
+    /// The TLS handshakes of a recording succeed only with the certificates that it was made with.
+    bool ReplaysVersion1() const
+    {
+        const auto& scenario = m_network.scenario;
+        return scenario.Find("serve.recording") &&
+               RelayReplay(scenario.GetText("serve.recording")).IsOfVersion1();
+    }
+
+    /// Tells the peer that @p channel is of a real program.
+    Ptr<MessageChannel> Introduce(Ptr<MessageChannel> channel) const
+    {
+        const auto tls = DynamicCast<TlsMessageChannel>(channel);
+        channel->AggregateObject(
+            CreateObject<ExternalClient>(tls ? tls->GetPeerCertificate() : SharedBytes(),
+                                         [this] { return m_serve.GetRealClock(); }));
+        return channel;
+    }
+
     std::string GetFolder(const std::string& organization) const
     {
         return "peerOrganizations/" + m_fabric.GetOrganization(organization)->GetDomain() + "/";
@@ -141,7 +167,7 @@ class GuestLedgerPart : public SimulationPart
                 {"chaincode", m_fabric.GetChaincode()}};
     }
 
-    Ptr<Transport> MakeTls(const FabricNetwork::Participant& peer, int64_t stream)
+    Ptr<Transport> MakeTls(const FabricNetwork::Participant& peer, bool isPeer0, int64_t stream)
     {
         const auto& name = peer.environment.name;
         const auto tls =
@@ -149,13 +175,23 @@ class GuestLedgerPart : public SimulationPart
         tls->SetAttribute("ApplicationProtocol", StringValue("h2"));  // RFC 9113, section 3.2
         tls->SetAttribute("HandshakeTimeout", TimeValue(Seconds(5))); // as for simulated clients
         tls->SetStrand(CreateObject<Strand>(peer.records));
+        const auto organization = m_fabric.GetOrganization(peer.organization);
+        const auto root = EncodePem(PEM_CERTIFICATE, organization->GetTlsRoot());
+        const auto folder = GetFolder(peer.organization);
+        auto& files = m_serve.GetCredentials();
+        const auto& host = peer.environment.signer->GetIdentity().GetCommonName();
+        files[folder + "peers/" + host + "/tls/ca.crt"] = root;
+        files[folder + "tlsca/tlsca." + organization->GetDomain() + "-cert.pem"] = root;
+        auto hosts = ServePart::GetLocalHosts();
+        if (isPeer0)
+        {
+            hosts.push_back("peer0." + organization->GetDomain());
+            files[folder + "peers/" + hosts.back() + "/tls/ca.crt"] = root;
+        }
         tls->SetCredentials(m_fabric.GetConsortium().IssueTls(peer.organization,
                                                               name.substr(0, name.find('.')),
                                                               FabricRole::PEER,
-                                                              ServePart::GetLocalHosts()));
-        const auto& host = peer.environment.signer->GetIdentity().GetCommonName();
-        m_serve.GetCredentials()[GetFolder(peer.organization) + "peers/" + host + "/tls/ca.crt"] =
-            EncodePem(PEM_CERTIFICATE, m_fabric.GetOrganization(peer.organization)->GetTlsRoot());
+                                                              hosts));
         return tls;
     }
 

@@ -21,7 +21,8 @@ namespace iotledger
 namespace
 {
 
-constexpr std::string_view RECORDING_HEAD = "iot-ledger recording 1\n";
+constexpr std::string_view RECORDING_HEAD = "iot-ledger recording 2\n";
+constexpr std::string_view RECORDING_HEAD_1 = "iot-ledger recording 1\n";
 constexpr std::size_t ENTRY_HEAD = 1 + 8 + 8 + 4; //!< [B]
 
 /// @return the next @p size bytes of a file, or fewer at its end.
@@ -91,8 +92,9 @@ RelayReplay::RelayReplay(const std::string& path)
     {
         throw std::invalid_argument(std::strerror(errno));
     }
-    if (const auto head = ReadBytes(m_file, RECORDING_HEAD.size());
-        !head.empty() && head != RECORDING_HEAD)
+    const auto head = ReadBytes(m_file, RECORDING_HEAD.size());
+    m_isOfVersion1 = head == RECORDING_HEAD_1;
+    if (!head.empty() && head != RECORDING_HEAD && !m_isOfVersion1)
     {
         throw std::invalid_argument("it does not begin as one of this version does");
     }
@@ -111,7 +113,7 @@ RelayReplay::Next()
     {
         return std::nullopt;
     }
-    if (kind < Kind::OPEN || kind > Kind::STOP || time < m_last.GetNanoSeconds() ||
+    if (kind < Kind::OPEN || kind > Kind::CLOCK || time < m_last.GetNanoSeconds() ||
         size > LARGEST_ENTRY)
     {
         throw std::invalid_argument("it is damaged before byte " + std::to_string(m_file.tellg()));
@@ -121,6 +123,12 @@ RelayReplay::Next()
     return data.size() < size
                ? std::nullopt
                : std::optional(RelayEntry{kind, connection, SharedBytes(data), m_last});
+}
+
+bool
+RelayReplay::IsOfVersion1() const
+{
+    return m_isOfVersion1;
 }
 
 void

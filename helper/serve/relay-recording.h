@@ -34,6 +34,7 @@ struct RelayEntry
         RESUME = 6,
         WARNING = 7, //!< of the run, and for events.csv: the event, a space, and its detail
         STOP = 8,    //!< the run ends; in a recording with the fingerprint of all answers, as text
+        CLOCK = 9,   //!< the real time [s] since 1970-01-01 UTC, as text
     };
 
     Kind kind;
@@ -46,10 +47,11 @@ struct RelayEntry
  * @ingroup iot-ledger
  * @brief Writes what real programs do to a file, from which RelayReplay reads it.
  *
- *     recording = "iot-ledger recording 1" LF *entry ; an empty file has no entries
+ *     recording = "iot-ledger recording 2" LF *entry ; an empty file has no entries
  *     entry     = kind[1] time[8] connection[8] size[4] data[size]
  *
- * Numbers are big endian, the time is in nanoseconds and never falls.
+ * Numbers are big endian, the time is in nanoseconds and never falls. Version 1 has no CLOCK, and
+ * its peers had other TLS certificates.
  */
 class RelayRecording
 {
@@ -84,9 +86,12 @@ class RelayReplay
 
     void CheckAll(); //!< reads all entries, and throws as Next does
 
+    bool IsOfVersion1() const;
+
   private:
     std::ifstream m_file;
     Time m_last;
+    bool m_isOfVersion1{false};
 };
 
 } // namespace iotledger

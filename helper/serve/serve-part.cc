@@ -140,6 +140,12 @@ ServePart::GetRelay()
     return m_relay;
 }
 
+std::optional<Time>
+ServePart::GetRealClock() const
+{
+    return m_realClock;
+}
+
 std::vector<std::string>
 ServePart::GetLocalHosts()
 {
@@ -257,6 +263,12 @@ ServePart::Apply(const RelayEntry& entry)
     if (entry.kind == Kind::OPEN)
     {
         Connect(entry.connection, entry.data.ToString());
+    }
+    else if (entry.kind == Kind::CLOCK)
+    {
+        const auto seconds = quantity::ParseCount(entry.data.ToString());
+        const bool isKnown = seconds && *seconds <= UINT32_MAX;
+        m_realClock = isKnown ? std::optional(Seconds(*seconds)) : std::nullopt;
     }
     else if (entry.kind == Kind::WARNING)
     {

@@ -65,6 +65,10 @@ class ServePart : public SimulationPart
     Facts& GetCredentials();     //!< texts of files, by their relative paths
     Relay& GetRelay();
 
+    /// @return the real time since 1970-01-01 UTC as it was last fed, or recorded; none if it was
+    /// not
+    std::optional<Time> GetRealClock() const;
+
     /// @return how real programs call this machine, for certificates.
     static std::vector<std::string> GetLocalHosts();
 
@@ -95,6 +99,7 @@ class ServePart : public SimulationPart
     std::vector<Way> m_ways;
     Facts m_credentials;
     Relay m_relay;
+    std::optional<Time> m_realClock;
     std::optional<RelayRecording> m_recording;
     std::optional<RelayReplay> m_replay;
     std::deque<RelayEntry> m_due; //!< what was fed, or the next entry of the replay

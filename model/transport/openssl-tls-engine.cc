@@ -7,6 +7,7 @@
 #include "openssl-tls-engine.h"
 
 #include "ns3/abort.h"
+#include "ns3/certificate-maker.h"
 #include "ns3/openssl-keys.h"
 #include "ns3/openssl-trust.h"
 #include "ns3/tls-record.h"
@@ -89,6 +90,13 @@ OpensslTlsEngine::Close()
     const ErrorScope errors;
     SSL_shutdown(m_ssl.get());
     TakeRecords();
+}
+
+SharedBytes
+OpensslTlsEngine::GetPeerCertificate() const
+{
+    const auto* certificate = SSL_get0_peer_certificate(m_ssl.get());
+    return certificate ? EncodeCertificate(certificate) : SharedBytes();
 }
 
 void

@@ -27,6 +27,7 @@ class OpensslTlsEngine : public TlsEngine
     void Receive(const SharedBytes& record) override;
     void Send(const SharedBytes& data) override;
     void Close() override;
+    SharedBytes GetPeerCertificate() const override;
 
     // Callbacks of OpenSSL.
 

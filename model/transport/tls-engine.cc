@@ -25,6 +25,12 @@ TlsEngine::TlsEngine(Ptr<Crypto> crypto,
 
 TlsEngine::~TlsEngine() = default;
 
+SharedBytes
+TlsEngine::GetPeerCertificate() const
+{
+    return {};
+}
+
 TlsProgress
 TlsEngine::TakeProgress()
 {

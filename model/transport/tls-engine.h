@@ -55,6 +55,10 @@ class TlsEngine
     virtual void Send(const SharedBytes& data) = 0;      //!< once the handshake is completed
     virtual void Close() = 0;                            //!< sends close_notify
 
+    /// @return the other end's certificate (DER); empty if it has shown none, or the engine keeps
+    /// none
+    virtual SharedBytes GetPeerCertificate() const;
+
     /// @return the results of the calls since the last TakeProgress.
     TlsProgress TakeProgress();
 

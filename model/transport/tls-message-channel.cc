@@ -100,6 +100,12 @@ TlsMessageChannel::GetBegun() const
     return m_begun;
 }
 
+SharedBytes
+TlsMessageChannel::GetPeerCertificate() const
+{
+    return m_engine ? m_engine->GetPeerCertificate() : SharedBytes();
+}
+
 void
 TlsMessageChannel::SetNoDelay(bool isSet)
 {

@@ -71,6 +71,9 @@ class TlsMessageChannel : public MessageChannel
     void SetVersion(TlsVersion version); //!< for the summary
     Time GetBegun() const;               //!< when the transport was connected
 
+    /// @return the other end's certificate (DER); empty if it has shown none, or TLS is modelled
+    SharedBytes GetPeerCertificate() const;
+
     void SetNoDelay(bool isSet) override;
     void SetBuffers(uint32_t send, uint32_t receive) override;
     void SetReading(bool isReading) override;

@@ -298,6 +298,7 @@ OrdererWorld::Seek(uint32_t orderer,
 {
     fabric::ChannelHeader header;
     header.set_type(fabric::DELIVER_SEEK_INFO);
+    header.mutable_timestamp()->set_seconds(Simulator::Now().ToInteger(Time::S));
     header.set_channel_id(channel);
     fabric::SignatureHeader creator;
     creator.set_creator(signer.GetIdentity().Serialize().ToString());

@@ -6,12 +6,14 @@
 
 #include "deliver-session.h"
 
+#include "external-client.h"
 #include "fabric-orderer.pb.h"
 
 #include "ns3/fabric-message.h"
 #include "ns3/ordered-envelope.h"
 #include "ns3/protobuf-coding.h"
 
+#include <cmath>
 #include <utility>
 #include <vector>
 
@@ -123,7 +125,7 @@ uint32_t
 DeliverSession::Open(const SharedBytes& request, Time& cost)
 {
     const auto envelope = OrderedEnvelope::Parse(request);
-    if (!envelope)
+    if (!envelope || !HasValidHeader(*envelope))
     {
         return fabric::BAD_REQUEST;
     }
@@ -155,6 +157,25 @@ DeliverSession::Open(const SharedBytes& request, Time& cost)
     m_chain = chain;
     m_watch = chain->Watch(WhileOpen([this] { Continue(); }));
     return fabric::SUCCESS;
+}
+
+// deliver.go, validateChannelHeader.
+bool
+DeliverSession::HasValidHeader(const OrderedEnvelope& request) const
+{
+    constexpr double TIME_WINDOW = 15 * 60; // [s] core.yaml, peer.authentication.timewindow
+    fabric::Payload payload;
+    fabric::ChannelHeader header;
+    if (!DecodeMessage(payload, request.payload) ||
+        !header.ParseFromString(payload.header().channel_header()) || !header.has_timestamp())
+    {
+        return false;
+    }
+    const auto client = ExternalClient::Find(*m_sender.GetStream());
+    const auto now = client ? client->GetClock() : Seconds(GetEpoch());
+    const auto stamp = static_cast<double>(header.timestamp().seconds());
+    return (!now || std::abs(now->GetSeconds() - stamp) <= TIME_WINDOW) &&
+           (!client || client->IsBound(header.tls_cert_hash()));
 }
 
 bool

@@ -62,6 +62,9 @@ class DeliverChain
  * the stream has taken the one before. Whether the reader may read is judged anew when the
  * configuration has changed, and before each block whether its certificate has expired.
  *
+ * A request is a BAD_REQUEST unless its time stamp is within 15 minutes of the server's clock. That
+ * of an ExternalClient is compared with the real clock, and has to be bound to its TLS certificate.
+ *
  * Orderers and peers serve this call alike. A derived class knows how its server finds channels,
  * judges readers and reads blocks.
  *
@@ -97,6 +100,7 @@ class DeliverSession : public std::enable_shared_from_this<DeliverSession>
     void Begin(const SharedBytes& request);
     /// Reads and judges a request. @return a common.Status, SUCCESS if the request is to be served.
     uint32_t Open(const SharedBytes& request, Time& cost);
+    bool HasValidHeader(const OrderedEnvelope& request) const; //!< time stamp and TLS binding
     /// @param sequence number of the configuration in force
     /// @param cost what it took to find out is added
     bool IsAllowed(uint64_t sequence, Time& cost);

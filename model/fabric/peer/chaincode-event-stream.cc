@@ -90,7 +90,8 @@ ChaincodeEventStream::Open(const PeerRuntime& runtime,
     const auto channel = channels.find(request.channel_id());
     if (channel == channels.end())
     {
-        refusal = {GrpcCode::NOT_FOUND, "channel does not exist: " + request.channel_id()};
+        refusal = {GrpcCode::PERMISSION_DENIED, // the access check comes first
+                   "Failed to get policy manager for channel [" + request.channel_id() + "]"};
         return nullptr;
     }
     const auto verdict =
@@ -111,9 +112,17 @@ ChaincodeEventStream::Open(const PeerRuntime& runtime,
     events->m_next = request.start_position().has_specified()
                          ? request.start_position().specified().number()
                          : ledger.GetHeight();
+    const auto& start = request.start_position();
     if (const auto position = ledger.FindTransaction(events->m_after))
     {
         events->m_next = position->block;
+    }
+    else if (start.has_oldest() || start.has_newest())
+    {
+        refusal = {GrpcCode::INVALID_ARGUMENT,
+                   std::string("invalid start position type: *orderer.SeekPosition_") +
+                       (start.has_oldest() ? "Oldest" : "Newest")};
+        return nullptr;
     }
     return events;
 }

@@ -10,6 +10,7 @@
 #include "peer-channel.h"
 #include "peer-runtime.h"
 
+#include "ns3/external-client.h"
 #include "ns3/fabric-message.h"
 
 #include <algorithm>
@@ -143,6 +144,13 @@ DiscoveryService::Discover(const SharedBytes& bytes, const std::shared_ptr<Serve
     if (!DecodeMessage(signedRequest, bytes) || !DecodeMessage(request, signedRequest.payload()))
     {
         call->Fail(GrpcCode::UNKNOWN, "failed parsing request");
+        return;
+    }
+    const auto client = ExternalClient::Find(call->GetStream());
+    if (client && !client->IsBound(request.authentication().client_tls_cert_hash()))
+    {
+        call->Fail(GrpcCode::UNKNOWN, // discovery/service.go, validateStructure
+                   "client claimed TLS hash doesn't match computed TLS hash from gRPC stream");
         return;
     }
     const SignedBytes claimed{

@@ -124,6 +124,12 @@ ServedCall::IsOpen() const
     return m_isOpen;
 }
 
+const GrpcStream&
+ServedCall::GetStream() const
+{
+    return *m_stream;
+}
+
 void
 ServedCall::SetGivenUpCallback(std::function<void()> givenUp)
 {

@@ -61,6 +61,7 @@ class ServedCall
     void Reply(const SharedBytes& message);
     void Fail(GrpcCode code, const std::string& message);
     bool IsOpen() const; //!< it is neither answered nor given up
+    const GrpcStream& GetStream() const; //!< only while it is open
 
     /// Has @p givenUp called when the client gives up.
     void SetGivenUpCallback(std::function<void()> givenUp);
