@@ -95,13 +95,19 @@ class Tables:
 
     @cached_property
     def transactions(self) -> pd.DataFrame:
-        """Transactions and queries of a ledger's workload; `success` is added."""
+        """Transactions and queries of a ledger's workload; `success` is added.
+
+        `committed_s` is where the commit stage ends: not before the orderer's acknowledgement, which a commit event
+        can overtake.
+        """
         return self._read("transactions", ["round", "client", "operation", "kind", "code"],
                           ["submit_s", "endorsed_s", "ordered_s", "committed_s", "end_s", "latency_s",
                            "envelope_bytes", "block", "attempt_s"],
                           prepare=lambda rows: rows.assign(
                               success=(rows["code"] == "VALID") | ((rows["kind"] == "read") & (rows["code"] == "OK")),
-                              attempt_s=rows["attempt_s"].fillna(rows["submit_s"])))
+                              attempt_s=rows["attempt_s"].fillna(rows["submit_s"]),
+                              committed_s=rows["committed_s"].mask(rows["committed_s"] < rows["ordered_s"],
+                                                                   rows["ordered_s"])))
 
     @cached_property
     def conflicts(self) -> pd.DataFrame:

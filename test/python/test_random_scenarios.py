@@ -71,6 +71,23 @@ def test_a_table_that_does_not_hold_together_is_seen(text, table, line, column, 
     assert fault in "\n".join(results.find_faults(tmp_path, scenario, end))
 
 
+def test_a_commit_event_may_overtake_the_acknowledgement_and_the_stages_still_add_up():
+    text = """
+    fabric: {orderers: 1, gossip: {aliveExpirationTimeout: 250s}}
+    network: {fidelity: message, link: {loss: 0.3}}
+    workload:
+      sdk: fabric-network
+      rounds: [{label: a, operation: CreateAsset, txNumber: 60, rateControl: {type: poisson, opts: {tps: 5}}}]
+    """
+    result = il.run(il.Scenario.parse(text))
+    rows, found = result.transactions, result.summary.set_index("quantity")
+
+    assert (rows["committed_s"] < rows["ordered_s"]).any()
+    assert trial.find_fault(text, thorough=False) == ""
+    assert found.loc["a.commit", "min"] == 0
+    assert found.loc[["a.endorse", "a.submit", "a.commit"], "mean"].sum() == pytest.approx(found.loc["a.latency", "mean"])
+
+
 def test_a_run_that_lasts_too_long_is_given_up(tmp_path):
     path = tmp_path / "long.yaml"
     path.write_text("keyVerification: {devices: 500, rounds: 1000}", encoding="utf-8")

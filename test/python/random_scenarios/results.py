@@ -23,6 +23,8 @@ OUTCOMES = {"ok", "mismatch", "timeout", "undeliverable"}
 ATTACKS = {"replay", "sybil", "flood", "revoked-certificate"}
 PARTS = ("keygen_s", "crypto_s", "network_s", "broker_s", "device_s")
 STAGES = ("submit_s", "endorsed_s", "ordered_s", "committed_s", "end_s")
+# fabric-network listens for the commit before it submits, so the event may overtake the orderer's acknowledgement.
+RACING_STAGES = [tuple(stage for stage in STAGES if stage != other) for other in ("ordered_s", "committed_s")]
 BLOCK_STAGES = ("cut_s", "agreed_s", "first_commit_s", "last_commit_s")
 NO_NUMBER = re.compile(r"(?:^|,)[-+]?(?:nan|inf)(?:,|$)", re.IGNORECASE | re.MULTILINE)
 # Ways between a device and the broker, at least, that an operation which succeeds takes.
@@ -168,6 +170,7 @@ def _check_telemetry(rows: list[Row], scenario: il.Scenario) -> Iterator[str]:
 
 def _check_transactions(rows: list[Row], scenario: il.Scenario) -> Iterator[str]:
     way = 2 * min(_shortest(scenario, "link"), _shortest(scenario, "trunk"))
+    is_racing = scenario.has("workload") and scenario.get("workload.sdk") == "fabric-network"
     for label in {row["round"] for row in rows}:
         ids = sorted(int(row["id"]) for row in rows if row["round"] == label)
         if ids != list(range(len(ids))):
@@ -179,7 +182,7 @@ def _check_transactions(rows: list[Row], scenario: il.Scenario) -> Iterator[str]
             yield f"transactions.csv: no outcome: {row}"
         if latency != Decimal(row["end_s"]) - Decimal(row["submit_s"]) or latency < 0:
             yield f"transactions.csv: latency is not end - submit: {row}"
-        if not _is_sorted(row, STAGES):
+        if not all(_is_sorted(row, stages) for stages in (RACING_STAGES if is_racing else [STAGES])):
             yield f"transactions.csv: stages are not in order: {row}"
         if is_valid and latency < (2 if row["kind"] == "read" else 4) * way:
             yield f"transactions.csv: faster than the network, {way} s each way: {row}"
