@@ -85,4 +85,7 @@ def _ends(a: float, b: float, of_a: float, of_both: float, of_b: float, ratio: f
     low, high = sorted((linear + sign * math.sqrt(root)) / square for sign in (-1, 1))
     if square > 0:
         return max(low, least), high
-    return (max(high, least), math.inf) if ratio >= high else (least, low)  # a may be zero
+    # a may be zero, and the set is two rays. If 1 is between them, a and b differ, and the sign of a chooses the ray.
+    if low < 1 < high or low <= least:
+        return (max(high, least), math.inf) if ratio >= high else (least, low)
+    return least, math.inf
