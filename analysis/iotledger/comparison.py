@@ -51,7 +51,7 @@ class Comparison:
     averaged over the repetitions. `ratio` is b / a, and 1 if both are zero. `low` and `high` are the ends of its
     95 % confidence interval. `verdict` says what b is: same, higher, lower, unclear (within chance), untested
     (there is no interval), or `only A` or `only B` if the other result does not have the quantity. `basis` says
-    what the interval is of: `pairs` of runs, independent `runs`, or the `values` of a single run.
+    what the interval is of: `pairs` of runs, or independent `runs`. A single run has no interval.
 
     `differences` has what the two scenarios say otherwise, by key. `notes` say how points were matched.
     """
@@ -166,12 +166,10 @@ def _cells(a: Runs, b: Runs, statistic: str, is_paired: bool) -> tuple[Any, ...]
     elif is_paired and len(a) > 1 and [run["run"] for run in a] == [run["run"] for run in b]:
         ratio, basis = ratios.of_pairs([run[statistic] for run in a], [run[statistic] for run in b]), "pairs"
     else:
-        ratio, basis = ratios.of_means(first, second), "runs" if min(len(a), len(b)) > 1 else "values"
+        ratio, basis = ratios.of_means(first, second), "runs"
     return first.value, second.value, *ratio, "" if math.isnan(ratio.low) else basis
 
 
 def _mean(runs: Runs, statistic: str) -> Mean:
-    """Over the runs. The mean of a single run is over its values, as if these were independent."""
-    if len(runs) == 1 and statistic == "mean":
-        return Mean(runs[0]["mean"], runs[0]["stddev"] ** 2 / runs[0]["count"], runs[0]["count"])
+    """Over the runs."""
     return Mean.of([run[statistic] for run in runs]) if runs else Mean(math.nan)

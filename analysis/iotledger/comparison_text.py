@@ -18,9 +18,8 @@ MOST_NAMES = 3  # of quantities in an error
 MOST_DIFFERENCES = 12  # of the scenarios, that are printed
 MOST_ROWS = 200
 LONGEST = 60  # letters of a scenario's value
-SINGLE = ("One run tells little of chance. The interval of its mean treats its values as independent, and is too "
-          "narrow\nwhere they wait in one queue. Its other figures are untested. For more, run both with "
-          "--set sweep.repetitions=5.")
+SINGLE = ("untested: a single run has no confidence interval, so the difference may be due to chance.\n"
+          "To test it, run both scenarios with --set sweep.repetitions=5.")
 
 
 def some(names: pd.Series) -> str:
@@ -55,7 +54,7 @@ def print_rows(rows: pd.DataFrame, keys: Sequence[str]) -> None:
                 texts=("quantity", "B is"))
     if len(rows) > MOST_ROWS:
         print(f"and {len(rows) - MOST_ROWS} more rows: choose a quantity or a statistic")
-    if ((rows["basis"] == "values") | (rows["verdict"] == "untested")).any():
+    if (rows["verdict"] == "untested").any():
         print(SINGLE)
 
 

@@ -12,7 +12,7 @@ from rich.text import Text
 
 from . import figures, report_figures
 from .measures import ANSWERED, ATTACKED, in_order, of_operations
-from .quantities import Quantity
+from .quantities import Quantity, has_intervals
 from .report_page import Card, Section, Table
 from .tables import Tables, by_quantity, points_in
 from .text import human, interval, print_table
@@ -58,7 +58,7 @@ def print_summary(tables: Tables, summary: pd.DataFrame) -> None:
     if (summary["quantity"] == "pubcheck.caught").any():
         head.append("caught")
         rows = [[*row, _caught_share(found, point)] for row, point in zip(rows, points_in(summary))]
-    print_table("mean latency ± 95 % confidence interval (operations)", head, rows)
+    print_table(f"mean latency{' ± 95 % confidence interval' * has_intervals(summary)} (operations)", head, rows)
     for kind in kinds:
         if kind in MEANINGS:
             print(f"{kind}: {MEANINGS[kind]}")
@@ -119,8 +119,8 @@ def show_latency(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
                       list(zip(found, figures.CURVE_COLOURS)))
         parts = {"parts-all": report_figures.parts(every_bar, "Mean of each operation", frame.title)}
     else:
-        yield Section("Latency", "Mean over the operations of all repetitions that came to an answer; "
-                      "the band is the mean's 95 % confidence interval.",
+        yield Section("Latency", "Mean over the operations of all repetitions that came to an answer"
+                      + "; the band is the mean's 95 % confidence interval" * has_intervals(summary) + ".",
                       {f"latency-{name}": report_figures.latency(summary, frame, name, "operations")
                        for name in found},
                       report_figures.curve_legend(summary, frame))
@@ -152,8 +152,8 @@ def show_numbers(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
             head.append("wrong keys caught")
             rows = [[*row, _caught_share(found, point)] for row, point in zip(rows, points)]
         shown.append(Table(head, rows, len(tables.keys), heading=figures.title_of(kind)))
-    yield Section("In numbers", "Latency: mean ± half the 95 % confidence interval, percentiles over all "
-                  "operations that came to an answer.", tables=shown)
+    yield Section("In numbers", f"Latency: mean{' ± half the 95 % confidence interval' * has_intervals(summary)}, "
+                  "percentiles over all operations that came to an answer.", tables=shown)
 
 
 def _numbers(found: dict[tuple[int, str], dict[str, Any]], point: int, kind: str) -> Sequence[str]:

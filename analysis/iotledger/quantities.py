@@ -53,13 +53,17 @@ def stddev_of(values: Sequence[float]) -> float:
 
 
 def half_width(samples: Sequence[float]) -> float:
-    """Half the 95 % confidence interval of the mean; not a number for fewer than two samples."""
-    return spread_of(len(samples), stddev_of(samples) if len(samples) > 1 else math.nan)
+    """Half the 95 % confidence interval of the mean; not a number for fewer than two samples.
+
+    The samples must be independent, as the results of repetitions are. The values within one run are not.
+    """
+    count = len(samples)
+    return student_t(count - 1) * stddev_of(samples) / math.sqrt(count) if count > 1 else math.nan
 
 
-def spread_of(count: int, stddev: float) -> float:
-    """The same by the number of samples and their standard deviation."""
-    return student_t(count - 1) * stddev / math.sqrt(count) if count > 1 else math.nan
+def has_intervals(summary: pd.DataFrame) -> bool:
+    """Whether a summary has confidence intervals. That of a single repetition has none."""
+    return bool(summary["ci95"].notna().any())
 
 
 def percentile(ordered: Sequence[float] | np.ndarray, share: float) -> float:
@@ -85,6 +89,6 @@ def describe(values: np.ndarray, runs: np.ndarray) -> dict[str, float]:
     return {
         "count": len(data), "mean": mean, "stddev": stddev,
         "min": float(values.min()), **percentiles(values), "max": float(values.max()),
-        "ci95": spread_of(len(data), stddev) if len(numbers) < 2
-        else half_width([mean_of(values[runs == number].tolist()) for number in numbers]),
+        "ci95": half_width([mean_of(values[runs == number].tolist()) for number in numbers]) if len(numbers) > 1
+        else math.nan,
     }

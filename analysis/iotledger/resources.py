@@ -14,7 +14,7 @@ import pandas as pd
 from . import events, figures, records
 from .figures import Curve, Frame
 from .measures import PROGRAMS, TOTALS
-from .quantities import Quantity
+from .quantities import Quantity, has_intervals
 from .report_figures import Figure, in_bytes, over_key, over_time, shortened, step_edges, title
 from .report_page import Section, Table, name_first_run
 from .tables import Tables, by_quantity, points_in
@@ -53,7 +53,8 @@ def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     frame = figures.layout(summary, tables.keys)
     if frame.x_key is not None and _roles_in(summary):
         labels = [curve.label for curve in _usage_curves(summary, frame, "cpu")]
-        colours, dashes, note = figures.colours_of(labels), None, "; the band is the mean's 95 % confidence interval"
+        colours, dashes = figures.colours_of(labels), None
+        note = "; the band is the mean's 95 % confidence interval" * has_intervals(summary)
         legend = list(colours.items())
         if len(labels) > len(figures.CURVE_COLOURS):
             of_roles = figures.colours_of(_roles_in(summary))

@@ -200,7 +200,7 @@ class Result:
 
         `count`, `mean`, `stddev`, `min`, `p50`, `p95`, `p99` and `max` are over the values of all
         repetitions, in the row's `unit`. `ci95` is half the width of the 95 % confidence interval
-        of the mean.
+        of the mean. It needs two repetitions or more, and is NaN for a single run.
         """
         if "points" in self.manifest:
             return self._table("summary")

@@ -121,9 +121,8 @@ The percentiles of more than a million operations, messages, requests, transacti
 were in that part. All else is of all rows.
 
 `mean`, `stddev` (of the sample) and the percentiles (interpolated linearly) are over the values of all
-repetitions. `ci95` is half the width of the 95 % confidence interval of the mean by Student's t. With
-two repetitions or more its samples are the repetitions' means, which are independent; with one, the
-values themselves, as if they were, and then it is empty for fewer than two.
+repetitions. `ci95` is half the width of the 95 % confidence interval of the mean by Student's t. Its
+samples are the repetitions' means, which are independent. It is empty unless two repetitions have values.
 """
 
 from __future__ import annotations

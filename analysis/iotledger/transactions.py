@@ -13,7 +13,7 @@ import pandas as pd
 from . import blocks, figures, report_figures
 from .measures import of_transactions
 from .outcomes import Subject
-from .quantities import Quantity
+from .quantities import Quantity, has_intervals
 from .report_page import Card, Section
 from .tables import Tables
 
@@ -92,7 +92,7 @@ def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     frame = figures.layout(summary, tables.keys)
     if frame.x_key is not None:
         shown = report_figures.curve_legend(summary, frame)
-        note = "Mean over all repetitions; the band is the mean's 95 % confidence interval."
+        note = "Mean over all repetitions; the band is the mean's 95 % confidence interval." * has_intervals(summary)
         if rated := [label for label in found if label in set(tables.caliper["Name"])]:
             yield Section("Throughput", note, {
                 f"throughput-{number}": report_figures.throughput(summary, frame, label)

@@ -12,7 +12,7 @@ import numpy as np
 import pandas as pd
 
 from .measures import Kind
-from .quantities import Quantity, half_width, mean_of, percentiles, spread_of
+from .quantities import Quantity, half_width, mean_of, percentiles
 
 FEWEST_STEPS, MOST_STEPS = 10, 60  # of a curve over time
 OFTEN = 4  # what ends in a step, in the mean, unless that makes too few steps
@@ -62,7 +62,7 @@ class Moments:
         some = kept if self.count > len(self._first) and len(kept) else self._first or [math.nan]
         return {"count": self.count, "mean": mean, "stddev": stddev, "min": min(map(min, self._extremes.values())),
                 **percentiles(some), "max": max(map(max, self._extremes.values())),
-                "ci95": half_width(means) if len(means) > 1 else spread_of(self.count, stddev)}
+                "ci95": half_width(means)}
 
 
 class Course:

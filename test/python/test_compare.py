@@ -53,6 +53,24 @@ def test_of_a_hundred_intervals_95_have_the_true_ratio(count, is_paired):
     assert 0.935 < hits / tries < (0.965 if is_paired or count > 3 else 0.985)  # Welch's freedom is rounded down
 
 
+@pytest.mark.parametrize("is_paired", [True, False])
+@pytest.mark.parametrize("true", [0.5, 1, 1.5])
+def test_interval_and_verdict_agree_where_chance_could_make_a_zero(true, is_paired):
+    """With two runs that spread by 50 %, Fieller's set is often two rays."""
+    draw, tries, hits = random.Random(1), 1500, 0
+    for _ in range(tries):
+        a, b = ([size * abs(draw.gauss(1, 0.5)) for _ in range(2)] for size in (1, true))
+        found = ratios.of_pairs(a, b) if is_paired else ratios.of_means(Mean.of(a), Mean.of(b))
+        hits += found.low <= true <= found.high
+        assert found.verdict == ("higher" if found.low > 1 else "lower" if found.high < 1 else "unclear")
+    assert hits / tries > 0.93
+
+
+@pytest.mark.parametrize("b", [[0.5, 0.72], [2.0, 2.75]])
+def test_two_rays_of_positive_ratios_leave_no_ratio_out(b):
+    assert ratios.of_pairs([1.0, 1.4], b)[1:] == (0, math.inf, "unclear")
+
+
 def test_the_verdict_is_that_of_the_t_test():
     """For these data, t is 4.06 in pairs, but only 1.86 by Welch: above and below the 2.26 and 2.11 that it takes."""
     assert ratios.of_pairs(*SLEEP).verdict == "higher" and ratios.of_pairs(*SLEEP[::-1]).verdict == "lower"
@@ -117,10 +135,10 @@ def test_a_single_run_stands_beside_each_point_of_a_sweep(capsys):
 
     found = il.compare(single, sweep("b", {"qos": ["0", "1"]}, lambda qos, _: 2 + 2 * int(qos)))
 
-    assert means(found)[["qos", "ratio", "basis"]].values.tolist() == [["0", 1, "values"], ["1", 2, "values"]]
+    assert means(found)[["qos", "ratio", "verdict"]].values.tolist() == [["0", 1, "same"], ["1", 2, "untested"]]
     assert set(found.select(LATENCY, "p95")["verdict"]) == {"untested"}
     found.print()
-    assert "One run tells little of chance" in capsys.readouterr().out
+    assert "a single run has no confidence interval" in capsys.readouterr().out
 
 
 def test_real_runs_tell_how_their_scenarios_differ():
@@ -144,7 +162,7 @@ def test_what_only_one_result_has_is_said(capsys):
     assert cli.main(["compare", "a", "b"]) == 0
 
     rows = il.compare(a, b).select(statistic="mean")
-    assert list(rows["verdict"]) == ["only A", "lower"] and rows["ratio"].iloc[1] == 0
+    assert list(rows["verdict"]) == ["only A", "untested"] and rows["ratio"].iloc[1] == 0
     assert "only A" in capsys.readouterr().out and Path("results/a-vs-b/comparison.png").is_file()
 
 

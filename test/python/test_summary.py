@@ -156,10 +156,10 @@ def test_interval_of_repetitions_is_that_of_their_means(tmp_path):
     assert row["ci95"] == pytest.approx(4.303 * 2 / math.sqrt(3), rel=1e-3)
 
 
-def test_interval_of_one_repetition_is_that_of_its_operations(tmp_path):
+def test_one_repetition_has_no_interval(tmp_path):
     row = summarise(tmp_path, [(1, value, "ok") for value in (1.0, 2.0, 3.0)]).loc[
         "pubcheck.latency"]
-    assert row["ci95"] == pytest.approx(4.303 / math.sqrt(3), rel=1e-3)
+    assert row["stddev"] == 1 and math.isnan(row["ci95"])
 
 
 def test_one_operation_has_no_interval(tmp_path):
@@ -283,4 +283,4 @@ def test_table_shows_outcomes_when_not_all_went_well(tmp_path, capsys):
     found = summarise(tmp_path, rows).reset_index()
     operations.print_summary(Tables(tmp_path), found)
     shown = capsys.readouterr().out
-    assert "1.50 (0 to 7.85) s (2 ok, 1 timeout)" in shown
+    assert "1.50 s (2 ok, 1 timeout)" in shown

@@ -1,0 +1,78 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Confidence intervals and verdicts keep their promise where values are correlated: in the queue of a busy link."""
+
+import iotledger as il
+import numpy as np
+import pytest
+from iotledger import cli, quantities, ratios
+from iotledger.ratios import Mean
+
+INTERVAL = 0.1  # [s] between Poisson arrivals, on average
+QUEUE = {"network": {"fidelity": "message", "link": {"rate": "100kbps", "delay": "10ms"}},
+         "traffic": {"duration": "2min",
+                     "publishers": {"count": 1, "payload": "1000B", "arrivals": "poisson", "interval": "100ms"}}}
+SEEDS = 200
+
+
+@pytest.fixture(scope="module")
+def runs():
+    """The telemetry of a run with each seed."""
+    return [il.run({**QUEUE, "seed": seed}).telemetry for seed in range(1, SEEDS + 1)]
+
+
+def groups(count):
+    """As many sets of runs as there are seeds, each of `count` different runs."""
+    draw = np.random.default_rng(1)
+    return [draw.choice(SEEDS, count, replace=False) for _ in range(SEEDS)]
+
+
+def long_run_mean(runs):
+    return np.mean(np.concatenate([run["latency_s"] for run in runs]))
+
+
+def test_the_link_is_an_m_d_1_queue_that_is_85_percent_utilized(runs):
+    service = runs[0]["received_s"].diff().median()  # most messages leave back to back
+    utilization = service / INTERVAL
+    wait = utilization * service / (2 * (1 - utilization))  # Pollaczek and Khinchine
+
+    assert utilization == pytest.approx(0.85, abs=0.015)
+    assert 0.85 < (long_run_mean(runs) - runs[0]["latency_s"].min()) / wait < 1  # each run begins with an empty queue
+
+
+@pytest.mark.parametrize("repetitions", [2, 5, 10])
+def test_the_interval_of_repetitions_contains_the_long_run_mean(runs, repetitions):
+    truth, hits = long_run_mean(runs), 0
+    for chosen in groups(repetitions):
+        latencies = [runs[place]["latency_s"].to_numpy() for place in chosen]
+        found = quantities.describe(np.concatenate(latencies), np.repeat(chosen, [len(own) for own in latencies]))
+        hits += abs(found["mean"] - truth) <= found["ci95"]
+
+    print(f"{hits} of {SEEDS} intervals of {repetitions} repetitions contain {truth:.3f} s")
+    assert hits >= 0.88 * SEEDS
+
+
+@pytest.mark.parametrize("repetitions", [1, 2, 5])
+def test_few_results_that_differ_only_in_their_seeds_are_called_different(runs, repetitions):
+    means = np.array([run["latency_s"].mean() for run in runs])
+
+    verdicts = [ratios.of_means(*(Mean.of(half.tolist()) for half in np.split(means[chosen], 2))).verdict
+                for chosen in groups(2 * repetitions)]
+
+    different = verdicts.count("higher") + verdicts.count("lower")
+    print(f"{different} of {SEEDS} pairs of {repetitions} repetitions are called different")
+    assert different <= 0.1 * SEEDS
+
+
+def test_a_single_run_prints_no_interval_and_gets_no_verdict(tmp_path, capfd):
+    path = tmp_path / "queue.yaml"
+    path.write_text(il.Scenario.of(QUEUE).to_yaml(), encoding="utf-8")
+    for seed in "12":
+        assert cli.main(["run", str(path), "--seed", seed, "--out", str(tmp_path / seed)]) == 0
+
+    found = il.compare(tmp_path / "1", tmp_path / "2")
+
+    assert "±" not in capfd.readouterr().out
+    assert il.Result(tmp_path / "1").summary["ci95"].isna().all()
+    assert set(found.table["verdict"]) == {"same", "untested"} and found.table["low"].isna().all()
