@@ -6,6 +6,7 @@
 
 #include "linux-cubic.h"
 
+#include "ns3/ns3-compatibility.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -109,7 +110,7 @@ LinuxCubic::IncreaseWindow(Ptr<TcpSocketState> state, uint32_t segmentsAcked)
         return;
     }
     state->m_cWnd =
-        m_window.Grow(state->GetCwndInSegments(), segmentsAcked, state->m_lastRtt, now) *
+        m_window.Grow(state->GetCwndInSegments(), segmentsAcked, GetSmoothedRtt(*state), now) *
         state->m_segmentSize;
 }
 
@@ -138,7 +139,8 @@ bool
 LinuxCubic::HasFilledPath(const TcpSocketState& state)
 {
     const Time now = Simulator::Now();
-    const Time roundTrip = std::max(state.m_lastRtt.Get(), MilliSeconds(1)); // as time stamps tell
+    const Time roundTrip =
+        std::max(GetSmoothedRtt(state).Get(), MilliSeconds(1)); // as time stamps tell
     m_shortest = std::min(m_shortest, roundTrip);
     if (state.m_lastAckedSeq >= m_roundEnd)
     {

@@ -7,6 +7,7 @@
 #include "linux-tcp-socket.h"
 
 #include "ns3/node.h"
+#include "ns3/ns3-compatibility.h"
 #include "ns3/point-to-point-net-device.h"
 #include "ns3/queue.h"
 #include "ns3/rtt-estimator.h"
@@ -139,6 +140,13 @@ LinuxTcpSocket::Send(Ptr<Packet> packet, uint32_t flags)
         RestartWindow();
     }
     return TcpSocketBase::Send(packet, flags);
+}
+
+Ptr<Packet>
+LinuxTcpSocket::Recv(uint32_t maxSize, uint32_t flags)
+{
+    auto& buffer = *m_tcb->m_rxBuffer;
+    return buffer.Size() > 0 ? buffer.Extract(maxSize) : TcpSocketBase::Recv(maxSize, flags);
 }
 
 uint32_t
@@ -291,6 +299,14 @@ LinuxTcpSocket::EstimateRtt(const TcpHeader& header)
         m_history.clear();
         m_history.emplace_back(head, acked - head, Simulator::Now());
     }
+    else if (!hasSample)
+    {
+        while (!m_history.empty() && m_history.front().seq + m_history.front().count <= acked)
+        {
+            m_history.pop_front();
+        }
+        return;
+    }
     TcpSocketBase::EstimateRtt(header);
 }
 
@@ -301,6 +317,24 @@ LinuxTcpSocket::IsOfFirstSending(SequenceNumber32 begin) const
         return flight.isAgain && flight.begin == begin &&
                Simulator::Now() - flight.sent < m_tcb->m_minRtt;
     });
+}
+
+void
+LinuxTcpSocket::ProcessAck(const SequenceNumber32& ack,
+                           bool hasNewSack,
+                           uint32_t delivered,
+                           const SequenceNumber32& oldHead,
+                           bool hasData)
+{
+    const uint32_t acked = ack > oldHead ? static_cast<uint32_t>(ack - oldHead) : delivered;
+    const auto process = [&](auto... last) -> decltype(TcpSocketBase::ProcessAck(ack,
+                                                                                 hasNewSack,
+                                                                                 acked,
+                                                                                 oldHead,
+                                                                                 last...)) {
+        TcpSocketBase::ProcessAck(ack, hasNewSack, acked, oldHead, last...);
+    };
+    CallWithOptional(process, hasData);
 }
 
 void

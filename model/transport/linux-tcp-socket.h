@@ -60,11 +60,15 @@ class LinuxTcpSocket : public TcpSocketBase
     void TuneSendBuffer(); //!< has the send buffer grow with the congestion window
 
     /// Tells the peer that the receive window has doubled, if it has (Linux, tcp_cleanup_rbuf).
-    /// ns-3's socket never does.
+    /// The socket of ns-3.37 never does.
     /// Call it when the program has read after a pause.
     void UpdateWindow();
 
     int Send(Ptr<Packet> packet, uint32_t flags) override;
+
+    /// After ns-3.48, ns-3's socket sends a window update of its own here, in addition to that of
+    /// UpdateWindow.
+    Ptr<Packet> Recv(uint32_t maxSize, uint32_t flags) override;
 
   protected:
     /// ns-3's socket remembers only the acknowledgements that it sent without data, and goes on
@@ -96,8 +100,18 @@ class LinuxTcpSocket : public TcpSocketBase
                      const Address& toAddress) override;
 
     /// ns-3's socket learns no round trip from segments that it has sent again. If its time-out is
-    /// too short, it sends every segment twice for ever. This one learns from the time stamp.
+    /// too short, it sends every segment twice for ever. This one learns from the time stamp,
+    /// if the acknowledgement is of the first sending. From ns-3.43 on, ns-3's takes every one.
     void EstimateRtt(const TcpHeader& header) override;
+
+    /// Overrides the method of ns-3.43 and later, which counts the bytes that were newly delivered
+    /// as acknowledged. TakeAck expects those of the cumulative acknowledgement, as before.
+    virtual void ProcessAck(const SequenceNumber32& ack,
+                            bool hasNewSack,
+                            uint32_t delivered,
+                            const SequenceNumber32& oldHead,
+                            bool hasData);
+    using TcpSocketBase::ProcessAck;
 
     void ReceivedAck(Ptr<Packet> packet, const TcpHeader& header) override;
     void ReTxTimeout() override;

@@ -14,12 +14,10 @@
 #include "ns3/packet.h"
 #include "ns3/star-topology.h"
 #include "ns3/string.h"
-#include "ns3/tcp-socket-state.h"
 
 #include <algorithm>
 #include <numeric>
 #include <set>
-#include <type_traits>
 
 using namespace ns3;
 using namespace ns3::iotledger;
@@ -336,9 +334,6 @@ TEST(MixedTransport, PacketsAndMessagesWaitForEachOther)
     const double smallByMessage = Crowding().Measure({0, 1}, LARGE);
     const double largeByMessage = Crowding().Measure({0, 2}, LARGE);
 
-    // Later releases of ns-3, known by this field, have another TCP under ours (doc/ns-3.rst).
-    const auto getSrtt = [](auto& state) -> decltype(state.m_srtt)& { return state.m_srtt; };
-    const double limit = std::is_invocable_v<decltype(getSrtt), TcpSocketState&> ? 0.08 : 0.05;
     EXPECT_NEAR(smallByMessage / packets, 1, 0.05) << packets;
-    EXPECT_NEAR(largeByMessage / packets, 1, limit) << packets;
+    EXPECT_NEAR(largeByMessage / packets, 1, 0.05) << packets;
 }

@@ -5,6 +5,7 @@
  */
 
 #include "ns3/linux-cubic.h"
+#include "ns3/ns3-compatibility.h"
 #include "ns3/simulator.h"
 
 #include <cmath>
@@ -27,7 +28,7 @@ class LinuxCubicTest : public ::testing::Test
     void Lose(uint32_t segments)
     {
         m_state->m_segmentSize = SEGMENT;
-        m_state->m_lastRtt = ROUND_TRIP;
+        GetSmoothedRtt(*m_state) = ROUND_TRIP;
         m_state->m_cWnd = segments * SEGMENT;
         m_state->m_ssThresh = m_cubic->GetSsThresh(m_state, 0);
         m_state->m_cWnd = m_state->m_ssThresh.Get();
