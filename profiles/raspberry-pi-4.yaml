@@ -1,9 +1,13 @@
-# Raspberry Pi 4, one core, from published measurements; each row names its source.
+# Raspberry Pi 4, one core, from published measurements; each row names its source. RSA, AES, ECDSA,
+# ML-KEM and ML-DSA are from one author's benchmarks of a Raspberry Pi 4 at 1.8 GHz, with OpenSSL 3.4 to 3.6.
 #
 # Rows marked "estimated: true" are scaled or derived by the rule in their source, not published;
 # "estimated: intercept" says so of the intercept alone.
 # Published figures are averages and stand for the median; their spread (factors) is that of RSA
 # decryption in x86-server. To replace all this by measurements: ./iot-ledger calibrate on a board.
+#
+# Sockets and intercepts are a rough estimate, 6.5 x x86-server: ECDSA P-256 verification with OpenSSL 1.1.1d takes
+# 645 us on this board (gist HimaJyun f05d3017, openssl speed), and about 100 us on a server (epyc-go-1.19).
 #
 # RSA-512 and RSA-1024 are scaled from RSA-2048 by the geometric mean of the ratios in two published
 # openssl speed results, in private/public operations a second at 512, 1024 and 2048 bit:
@@ -11,8 +15,8 @@
 # 16096/240389, 5931/90219, 776/28701.
 name: raspberry-pi-4
 description: "Raspberry Pi 4 Model B, Cortex-A72 at 1.8 GHz, 64 bit, without AES and SHA instructions"
-library: "OpenSSL 3.4.1 (RSA, AES), 1.1.1d (ECDSA)"
-date: 2026-11-21
+library: "OpenSSL 3.4.1 (RSA, AES), 3.5.3 (ECDSA), 3.6.0 (ML-KEM, ML-DSA)"
+date: 2026-12-26
 quantiles: [0.01, 0.05, 0.1, 0.25, 0.5, 0.75, 0.9, 0.95, 0.99]
 energy: # of the board at 5 V; no figure for a byte is known
   idle: { value: 2.7W, source: "pidramble.com, Power Consumption Benchmarks (read in a copy of its table): 540 mA" }
@@ -95,100 +99,100 @@ operations:
     intercept: 8us
     perByte: 26.85ns
     factors: *steady
-    source: "lelegard/aesbench RESULTS.txt, Cortex A72 1.80 GHz; intercept estimated: 6.5 x x86-server, as ECDSA P-256 verification"
+    source: "lelegard/aesbench RESULTS.txt, Cortex A72 1.80 GHz; intercept estimated: 6.5 x x86-server, see the head"
     estimated: intercept
   aes-128-gcm-decrypt:
     intercept: 8us
     perByte: 26.94ns
     factors: *steady
-    source: "lelegard/aesbench RESULTS.txt, Cortex A72 1.80 GHz; intercept estimated: 6.5 x x86-server, as ECDSA P-256 verification"
+    source: "lelegard/aesbench RESULTS.txt, Cortex A72 1.80 GHz; intercept estimated: 6.5 x x86-server, see the head"
     estimated: intercept
   aes-256-gcm-encrypt:
     intercept: 8us
     perByte: 34.63ns
     factors: *steady
-    source: "lelegard/aesbench RESULTS.txt, Cortex A72 1.80 GHz; intercept estimated: 6.5 x x86-server, as ECDSA P-256 verification"
+    source: "lelegard/aesbench RESULTS.txt, Cortex A72 1.80 GHz; intercept estimated: 6.5 x x86-server, see the head"
     estimated: intercept
   aes-256-gcm-decrypt:
     intercept: 8us
     perByte: 34.63ns
     factors: *steady
-    source: "lelegard/aesbench RESULTS.txt, Cortex A72 1.80 GHz; intercept estimated: 6.5 x x86-server, as ECDSA P-256 verification"
+    source: "lelegard/aesbench RESULTS.txt, Cortex A72 1.80 GHz; intercept estimated: 6.5 x x86-server, see the head"
     estimated: intercept
   aes-128-cbc-encrypt:
     intercept: 8us
     perByte: 19.7ns
     factors: *steady
-    source: "lelegard/aesbench RESULTS.txt, Cortex A72 1.80 GHz; intercept estimated: 6.5 x x86-server, as ECDSA P-256 verification"
+    source: "lelegard/aesbench RESULTS.txt, Cortex A72 1.80 GHz; intercept estimated: 6.5 x x86-server, see the head"
     estimated: intercept
   aes-128-cbc-decrypt:
     intercept: 8us
     perByte: 14.08ns
     factors: *steady
-    source: "lelegard/aesbench RESULTS.txt, Cortex A72 1.80 GHz; intercept estimated: 6.5 x x86-server, as ECDSA P-256 verification"
+    source: "lelegard/aesbench RESULTS.txt, Cortex A72 1.80 GHz; intercept estimated: 6.5 x x86-server, see the head"
     estimated: intercept
   aes-256-cbc-encrypt:
     intercept: 8us
     perByte: 27.68ns
     factors: *steady
-    source: "lelegard/aesbench RESULTS.txt, Cortex A72 1.80 GHz; intercept estimated: 6.5 x x86-server, as ECDSA P-256 verification"
+    source: "lelegard/aesbench RESULTS.txt, Cortex A72 1.80 GHz; intercept estimated: 6.5 x x86-server, see the head"
     estimated: intercept
   aes-256-cbc-decrypt:
     intercept: 8us
     perByte: 19.9ns
     factors: *steady
-    source: "lelegard/aesbench RESULTS.txt, Cortex A72 1.80 GHz; intercept estimated: 6.5 x x86-server, as ECDSA P-256 verification"
+    source: "lelegard/aesbench RESULTS.txt, Cortex A72 1.80 GHz; intercept estimated: 6.5 x x86-server, see the head"
     estimated: intercept
   sha-256:
     intercept: 6us
     perByte: 6.444ns
     factors: *steady
-    source: "openssl crypto/sha/asm/sha512-armv8.pl: 11.6 cycles/B without SHA instructions on Cortex-A57, taken for A72 at 1.8 GHz; intercept estimated: 6.5 x x86-server, as ECDSA P-256 verification"
+    source: "openssl crypto/sha/asm/sha512-armv8.pl: 11.6 cycles/B without SHA instructions on Cortex-A57, taken for A72 at 1.8 GHz; intercept estimated: 6.5 x x86-server, see the head"
     estimated: true
   ecdsa-p256-keygen:
-    cost: 292.9us
+    cost: 135.2us
     factors: *steady
-    source: "1.2 x signing, the ratio of x86-server; gist HimaJyun f05d3017, openssl speed, OpenSSL 1.1.1d"
+    source: "1.2 x signing, the ratio of x86-server; lelegard/eccbench RESULTS.txt, Rasp. Pi 4, OpenSSL 3.5.3"
     estimated: true
   ecdsa-p256-sign:
-    cost: 244.1us
+    cost: 112.7us
     factors: *steady
-    source: "gist HimaJyun f05d3017, openssl speed, OpenSSL 1.1.1d"
+    source: "lelegard/eccbench RESULTS.txt, Rasp. Pi 4, OpenSSL 3.5.3"
   ecdsa-p256-verify:
-    cost: 644.9us
+    cost: 292.3us
     factors: *steady
-    source: "gist HimaJyun f05d3017, openssl speed, OpenSSL 1.1.1d"
+    source: "lelegard/eccbench RESULTS.txt, Rasp. Pi 4, OpenSSL 3.5.3"
   x509-verify:
-    cost: 3.869ms
+    cost: 1.754ms
     factors: *steady
-    source: "6 x ECDSA verification, the ratio of x86-server (OpenSSL 3.0 spends most on decoding); gist HimaJyun f05d3017, openssl speed, OpenSSL 1.1.1d"
+    source: "6 x ECDSA verification, the ratio of x86-server (OpenSSL 3.0 spends most on decoding); lelegard/eccbench RESULTS.txt, Rasp. Pi 4, OpenSSL 3.5.3"
     estimated: true
   x25519-keygen:
-    cost: 386.9us
+    cost: 175.4us
     factors: *steady
-    source: "0.6 x ECDSA verification, the ratio of x86-server; gist HimaJyun f05d3017, openssl speed, OpenSSL 1.1.1d"
+    source: "0.6 x ECDSA verification, the ratio of x86-server; lelegard/eccbench RESULTS.txt, Rasp. Pi 4, OpenSSL 3.5.3"
     estimated: true
   x25519-derive:
-    cost: 354.7us
+    cost: 160.8us
     factors: *steady
-    source: "0.55 x ECDSA verification, the ratio of x86-server; gist HimaJyun f05d3017, openssl speed, OpenSSL 1.1.1d"
+    source: "0.55 x ECDSA verification, the ratio of x86-server; lelegard/eccbench RESULTS.txt, Rasp. Pi 4, OpenSSL 3.5.3"
     estimated: true
   ecdh-p256-derive:
-    cost: 1.034ms
+    cost: 468.6us
     factors: *steady
-    source: "1.603 x ECDSA verification, the ratio of x86-server; gist HimaJyun f05d3017, openssl speed, OpenSSL 1.1.1d"
+    source: "1.603 x ECDSA verification, the ratio of x86-server; lelegard/eccbench RESULTS.txt, Rasp. Pi 4, OpenSSL 3.5.3"
     estimated: true
   socket-write:
     intercept: 32.5us
     perByte: 0.7475ns
     factors: *steady
-    source: "6.5 x x86-server, as ECDSA P-256 verification"
+    source: "6.5 x x86-server, see the head"
     estimated: true
   socket-read:
     intercept: 29.25us
     perByte: 0.4225ns
     factors: *steady
-    source: "6.5 x x86-server, as ECDSA P-256 verification"
+    source: "6.5 x x86-server, see the head"
     estimated: true
   ml-kem-512-keygen:
     cost: 162.9us

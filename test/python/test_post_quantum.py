@@ -61,7 +61,7 @@ def test_handshakes_have_the_bytes_of_a_real_openssl(real):
     ("ml-kem-768", "ml-dsa-44", False, 9.99 + 12.8 + 3 * 22.2),
     ("ml-kem-768", "ml-dsa-44", True, 9.99 + 12.8 + 3 * 22.2 + 63.7),
     ("ml-kem-1024", "ml-dsa-87", False, 15.9 + 19.5 + 3 * 65.2),
-    ("p-256-ml-kem-768", "ml-dsa-65", False, 273 + 272.25 + 9.99 + 12.8 + 3 * 37.6)])
+    ("p-256-ml-kem-768", "ml-dsa-65", False, 83.3 + 208 + 9.99 + 12.8 + 3 * 37.6)])
 def test_a_board_takes_the_published_times(group, certificate, mutual, published):
     """An ESP32 makes a key, decapsulates, verifies two certificates and a signature, and may sign [ms]. It also runs
     AES-GCM over the encrypted messages, at 2.835 us a byte; hashes and sockets take a few ms more."""
@@ -196,6 +196,60 @@ def test_the_shipped_scenario_has_every_board_come_back_over_a_lossy_link():
     shipped = il.Scenario.load(ROOT / "scenarios" / "post-quantum.yaml").set("traffic.publishers.count", 5)
     rows = il.run(shipped.at_point({key: values[-1] for key, values in shipped.axes.items()})).handshakes
     assert sorted(rows["client"].value_counts()) == [2] * 6  # with the subscriber
+
+
+CLASSICAL, HYBRID, POST_QUANTUM = (("x25519", "ecdsa-p256"), ("x25519-ml-kem-768", "ecdsa-p256"),
+                                   ("ml-kem-768", "ml-dsa-44"))
+
+
+def alone(keys, mutual=True, **settings):
+    """The mean time [s] of a handshake of an ESP32 on the link of the shipped scenario, without a storm."""
+    return shake({**tls(*keys, mutual), "hosts.publisher.profile": "esp32", "traffic.publishers.count": 4,
+                  "network.link": {"rate": "100kbps", "delay": "50ms"}, **settings})["latency_s"].mean()
+
+
+def test_a_board_takes_the_published_times_of_its_curves():
+    """X25519 twice, three verifications and a signature [ms], from the benchmark that also has ML-KEM and ML-DSA."""
+    found = alone(CLASSICAL, **{"network.link": {"rate": "1Gbps", "delay": "0ms"}})
+    assert found == pytest.approx((211 + 216 + 3 * 310 + 95.7) / 1000, rel=0.02)
+
+
+def test_which_handshake_is_faster_depends_on_the_link_and_the_board_as_the_page_says():
+    classical = alone(CLASSICAL)
+    assert alone(HYBRID) - classical == pytest.approx(0.14, abs=0.03)
+    assert (classical, alone(POST_QUANTUM)) == pytest.approx((1.93, 2.38), rel=0.03)
+    assert alone(POST_QUANTUM, False) < alone(CLASSICAL, False)
+    for settings, winner in (({"network.link.rate": "120kbps"}, CLASSICAL),
+                             ({"network.link.rate": "150kbps"}, POST_QUANTUM),
+                             ({"network.link.rate": "1Mbps", "hosts.publisher.profile": "raspberry-pi-4"}, CLASSICAL)):
+        assert min((CLASSICAL, POST_QUANTUM), key=lambda keys, own=settings: alone(keys, **own)) == winner
+
+
+def test_the_order_does_not_rest_on_the_rows_of_another_library(tmp_path):
+    """The profile has AES and SHA-256 from wolfSSL. Post-quantum keys are slower even if these take no time."""
+    board = yaml.safe_load((ROOT / "profiles" / "esp32.yaml").read_text(encoding="utf-8"))
+    for row in board["operations"].values():
+        if "[bulk]" in row.get("source", ""):
+            row.update(intercept="0ns", perByte="0ns")
+    (tmp_path / "board.yaml").write_text(yaml.safe_dump(board))
+    own = {"hosts.publisher.profile": str(tmp_path / "board.yaml")}
+    assert alone(POST_QUANTUM, **own) > 1.1 * alone(CLASSICAL, **own)
+
+
+@pytest.mark.long
+def test_in_the_storm_a_post_quantum_handshake_takes_over_three_times_as_long():
+    shipped = il.Scenario.load(ROOT / "scenarios" / "post-quantum.yaml")
+    classical, post_quantum = (il.run(shipped.at_point({
+        "network.link.loss": 0, "network.tls.group": group, "network.tls.certificate": certificate})
+    ).summary.set_index("quantity").at["handshake.again", "p95"] for group, certificate in (CLASSICAL, POST_QUANTUM))
+    assert classical == pytest.approx(2.22, rel=0.1) and 3 < post_quantum / classical < 4
+
+
+def test_an_rsa_key_takes_the_published_time():
+    """4,257 ms in the mean, where a key of ML-KEM-768 takes 9.99 ms."""
+    rows = il.run(scenario(DEVICES, {"hosts.device.profile": "esp32", "keyVerification.devices": 30,
+                                     "crypto.execution": "modelled", "network.fidelity": "message"})).operations
+    assert rows.query("operation == 'register'")["keygen_s"].median() == pytest.approx(4.257, rel=0.3)
 
 
 @pytest.mark.parametrize("arguments, said", [

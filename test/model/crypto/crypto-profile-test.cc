@@ -119,8 +119,8 @@ TEST(CryptoProfile, ShippedProfilesGiveEveryOperationAPositiveCost)
     }
 }
 
-// lelegard/rsabench: 109 RSA-2048 OAEP decryptions a second on a Raspberry Pi 4; wolfSSL's
-// Espressif README: 275.250 ms for an ECDSA signature on an ESP32.
+// lelegard/rsabench: 109 RSA-2048 OAEP decryptions a second on a Raspberry Pi 4;
+// ankushachwani/esp32-pqc-bench: 95.7 ms for an ECDSA signature on an ESP32.
 TEST(CryptoProfile, MedianOfAPublishedRowIsThePublishedFigure)
 {
     const auto pi = CryptoProfile::Load("raspberry-pi-4");
@@ -129,7 +129,7 @@ TEST(CryptoProfile, MedianOfAPublishedRowIsThePublishedFigure)
     EXPECT_NEAR(pi.GetCost(Operation::RSA_OAEP_DECRYPT, 2048, 0.5).GetSeconds(),
                 1.0 / 109,
                 1e-3 / 109);
-    EXPECT_NEAR(esp.GetCost(Operation::ECDSA_P256_SIGN, 0, 0.5).GetSeconds(), 0.27525, 1e-4);
+    EXPECT_NEAR(esp.GetCost(Operation::ECDSA_P256_SIGN, 0, 0.5).GetSeconds(), 0.0957, 1e-4);
 }
 
 TEST(CryptoProfile, CostIsLinearBetweenQuantilesAndConstantBeyond)
