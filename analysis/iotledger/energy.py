@@ -10,7 +10,7 @@ from typing import Iterator, Sequence
 import numpy as np
 import pandas as pd
 
-from .measures import ATTACKED, JOULES
+from .measures import ATTACKED, JOULES, measured
 from .quantities import Quantity
 from .report_page import Section, Table
 from .tables import Tables, by_quantity, points_in
@@ -31,14 +31,16 @@ WORK = (("reading", "telemetry", ("publisher", "subscriber", "broker")),
 
 def quantities(tables: Tables) -> Iterator[Quantity]:
     """What summary.csv says of the joules for one reading, operation, message, request or transaction."""
-    known = tables.resources.dropna(subset=COLUMNS, how="all")
+    known = measured(tables.resources).dropna(subset=COLUMNS, how="all")
     for work, role, counts in _work(tables, set(known["role"])):
         samples = known[known["role"] == role]
         if work == "transaction":
             joules = _in_workload(samples, tables.workload).groupby(RUN)[COLUMNS].sum(min_count=1)
         elif "resources" in tables.shares:
-            joules = pd.concat(rows[rows["role"] == role].groupby(RUN)[COLUMNS].sum(min_count=1) for rows in
-                               tables.pieces("resources", ["role"], COLUMNS)).groupby(RUN).sum(min_count=1)
+            joules = pd.concat(rows[(rows["role"] == role) & (rows.get("measured_s") != 0)].groupby(RUN)[COLUMNS]
+                               .sum(min_count=1) for rows in
+                               tables.pieces("resources", ["role"], [*COLUMNS, "measured_s"])
+                               ).groupby(RUN).sum(min_count=1)
         else:
             joules = samples.groupby(RUN)[COLUMNS].sum(min_count=1)
         for point, runs in joules.div(counts, axis=0).reset_index().groupby("point"):
@@ -74,7 +76,7 @@ def _in_workload(samples: pd.DataFrame, workload: pd.DataFrame) -> pd.DataFrame:
     """The samples that overlap a ledger's workload, without the idle joules of the time before and after it."""
     rows = samples.merge(workload.reset_index(), on=RUN)
     overlap = np.minimum(rows["time_s"], rows["end"]) - np.maximum(rows["begin_s"], rows["begin"])
-    outside = rows["idle_j"] * (1 - overlap / (rows["time_s"] - rows["begin_s"]))
+    outside = rows["idle_j"] * (1 - overlap / rows["measured_s"]).clip(lower=0)
     return rows.assign(idle_j=rows["idle_j"] - outside, energy_j=rows["energy_j"] - outside)[overlap > 0]
 
 

@@ -21,8 +21,10 @@ SEPARATE = 3600  # the first samples of a node have a row each: ResourceRecorder
 def count(rows: pd.DataFrame) -> pd.Series[int]:
     """How many samples each row of resources.csv stands for. @param rows with `begin_s`"""
     lengths = (rows["time_s"] - rows["begin_s"]).astype(float)
-    nodes = lengths.groupby([rows[column] for column in ("point", "run", "node", "role")], sort=False)
-    samples = (lengths / nodes.transform("first")).round().where(nodes.cumcount() >= SEPARATE, 1)
+    nodes = [rows[column] for column in ("point", "run", "node", "role")]
+    is_separate = lengths.groupby(nodes, sort=False).cumcount() < SEPARATE
+    interval = lengths.where(is_separate).groupby(nodes, sort=False).transform("median")  # a wait may split a sample
+    samples = (lengths / interval).round().mask(is_separate, 1)
     return samples.clip(lower=1).astype("int64")
 
 

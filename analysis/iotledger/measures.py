@@ -109,6 +109,14 @@ def of_transactions(rows: pd.DataFrame) -> Iterator[Quantity]:
         yield Quantity(point, f"{label}.envelope", "B", endorsed["envelope_bytes"], endorsed)
 
 
+def measured(samples: pd.DataFrame) -> pd.DataFrame:
+    """The rows of resources.csv that count: not those of a time in which the run only waited for a timeout.
+
+    Earlier releases wrote no `measured_s`, and measured all the time."""
+    lengths = samples["measured_s"].fillna(samples["time_s"] - samples["begin_s"])
+    return samples.assign(measured_s=lengths)[lengths > 0]
+
+
 def of_hosts(samples: pd.DataFrame) -> Iterator[Quantity]:
     """How much of the hosts of each role was in use, and of what memory."""
     for (point, role), own in samples.groupby(["point", "role"]):
@@ -120,7 +128,7 @@ def of_energy(samples: pd.DataFrame) -> Iterator[Quantity]:
     """The joules of a node of each role in a whole run, and its mean power. @param samples all of each node"""
     columns = [column for _, column in JOULES]
     groups = samples.dropna(subset=columns, how="all").groupby(["point", "run", "node", "role"], sort=False)
-    used = groups[columns].sum(min_count=1).assign(length=groups["time_s"].max()).reset_index()
+    used = groups[columns].sum(min_count=1).assign(length=groups["measured_s"].sum()).reset_index()
     for (point, role), nodes in used.groupby(["point", "role"]):
         for part, column in JOULES:
             yield Quantity(point, f"energy.{role}{part}", "J", nodes[column], nodes)

@@ -177,6 +177,7 @@ class Result:
         whatever else runs there; `process_cpu_s` [s] is the core-time of the node's own process.
         In a long run, a row may cover many idle intervals: weight rows by their length.
         `energy_j` [J] is the sum of `idle_j`, `busy_j` and `radio_j`; each is empty without figures for it.
+        `measured_s` [s] is the row's time without waits for a timeout; a row with 0 counts in no mean.
         """
         return self._table("resources")
 

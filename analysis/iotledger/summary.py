@@ -106,7 +106,8 @@ call to last outcome):
 The role system has what machines use beside all nodes (`hosts.*.background`).
 
 Means weigh a sample by its overlap; totals take it whole. A client has one sample, of the whole
-run, its memory is not modelled.
+run, its memory is not modelled. Time in which the run only waited for a timeout, such as traffic.patience,
+counts neither here nor in the energies (`measured_s` of resources.csv).
 
 Rows of energy are there for roles whose machines or links have figures (doc/radio-and-energy.rst):
 

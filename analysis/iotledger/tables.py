@@ -19,7 +19,7 @@ import numpy as np
 import pandas as pd
 
 from . import idle_samples, interrupts, parquet, records
-from .measures import JOULES, KINDS, REQUEST_STEPS, of_energy, of_hosts, of_nodes
+from .measures import JOULES, KINDS, REQUEST_STEPS, measured, of_energy, of_hosts, of_nodes
 from .points import Point, parse_quantity, short_names
 from .quantities import Quantity
 from .whole import Moments, Whole, measure
@@ -191,7 +191,8 @@ class Tables:
         """Samples of what nodes used; `begin_s`, where a row begins, and its number of samples are added."""
         rows = self._read("resources", ["node", "role"],
                           ["time_s", "cpu_util", "rx_bytes", "tx_bytes", "disk_write_bytes",
-                           "disk_read_bytes", "memory_bytes", "process_cpu_s", *(column for _, column in JOULES)],
+                           "disk_read_bytes", "memory_bytes", "process_cpu_s", *(column for _, column in JOULES),
+                           "measured_s"],
                           lambda rows: rows["role"] != DEVICE)
         before = rows.groupby(["point", "run", "node", "role"], sort=False)["time_s"].shift(1)
         return rows.assign(begin_s=before.fillna(0.0), **{idle_samples.SAMPLES: idle_samples.count})
@@ -203,6 +204,7 @@ class Tables:
 
     def usage(self, samples: pd.DataFrame) -> Iterator[Quantity]:
         """What summary.csv says of some nodes' resources: of a ledger's workload, if there is one."""
+        samples = measured(samples)
         yield from of_nodes(samples, self.workload) if self.has_workload else of_hosts(samples)
         yield from of_energy(samples)
 

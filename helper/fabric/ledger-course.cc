@@ -63,6 +63,10 @@ LedgerCourse::AddLoad(LedgerLoad load)
 void
 LedgerCourse::HandleLoadEnded()
 {
+    if (m_loadsChanged)
+    {
+        m_loadsChanged();
+    }
     if (GetAwaitedLoad().empty())
     {
         m_giveUpAt = Simulator::Now() + m_patience;
@@ -86,6 +90,23 @@ void
 LedgerCourse::SetEndedCallback(std::function<void()> ended)
 {
     m_ended = std::move(ended);
+}
+
+void
+LedgerCourse::SetLoadsChangedCallback(std::function<void()> changed)
+{
+    m_loadsChanged = std::move(changed);
+}
+
+uint32_t
+LedgerCourse::CountUnfinishedLoads() const
+{
+    uint32_t count = 0;
+    for (const auto& load : m_loads)
+    {
+        count += m_hasBegun && !load.getAwaited().empty() ? 1 : 0;
+    }
+    return count;
 }
 
 void
@@ -129,6 +150,7 @@ LedgerCourse::DoDispose()
     m_begins = nullptr;
     m_givenUp = nullptr;
     m_ended = nullptr;
+    m_loadsChanged = nullptr;
     Object::DoDispose();
 }
 
@@ -222,6 +244,10 @@ LedgerCourse::Begin()
     for (const auto& load : m_loads)
     {
         load.start();
+    }
+    if (m_loadsChanged)
+    {
+        m_loadsChanged();
     }
 }
 

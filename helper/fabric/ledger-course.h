@@ -58,6 +58,11 @@ class LedgerCourse : public Object
     /// @param ended called at the end of the course, which otherwise stops the run
     void SetEndedCallback(std::function<void()> ended);
 
+    /// @param changed called when the loads have begun, and whenever one has ended
+    void SetLoadsChangedCallback(std::function<void()> changed);
+
+    uint32_t CountUnfinishedLoads() const; //!< @return 0 until the loads have begun
+
     void Start(); //!< schedules the first step
 
     /// @return why the run was stopped before its loads, in one line; empty if it was not.
@@ -94,6 +99,7 @@ class LedgerCourse : public Object
     std::function<void()> m_begins;
     std::function<void()> m_givenUp;
     std::function<void()> m_ended;
+    std::function<void()> m_loadsChanged;
     std::size_t m_preparing{0}; //!< workers whose clients are being prepared
     bool m_hasBegun{false};
     Time m_giveUpAt; //!< when to stop waiting

@@ -17,6 +17,7 @@
 #include "ns3/simulation.h"
 #include "ns3/simulator.h"
 #include "ns3/string.h"
+#include "ns3/timeout-waits.h"
 #include "ns3/trace-handlers.h"
 
 namespace ns3
@@ -102,11 +103,19 @@ LedgerPart::Install(int64_t stream)
 void
 LedgerPart::Start(std::function<void()> ended)
 {
+    // The part counts once, for its first load or for its wait until all peers have all blocks.
+    m_network.waits->AddWork([this] { return std::max(m_course->CountUnfinishedLoads(), 1U) - 1; });
+    m_course->SetLoadsChangedCallback([this] {
+        const bool isWaiting = !m_isOver && m_course->CountUnfinishedLoads() == 0;
+        isWaiting ? m_network.waits->Begin(this) : m_network.waits->ReportProgress();
+    });
     m_course->SetGivenUpCallback(
         [this, patience = m_network.scenario.GetTime("workload.patience")] {
+            m_network.waits->ReportTimeout();
             m_network.missed.RecordTimeout(m_course->GetAwaited(), "workload.patience", patience);
         });
     m_course->SetEndedCallback([this, ended = std::move(ended)] {
+        m_network.waits->End(this);
         EndTransactions();
         ended();
     });

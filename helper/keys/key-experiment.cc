@@ -261,6 +261,12 @@ KeyExperiment::SetStalledCallback(std::function<void()> callback)
     m_stalled = std::move(callback);
 }
 
+void
+KeyExperiment::SetProgressCallback(std::function<void()> callback)
+{
+    m_watchdog.SetProgressCallback(std::move(callback));
+}
+
 std::string
 KeyExperiment::GetAwaited() const
 {

@@ -125,6 +125,9 @@ class KeyExperiment : public Object
     /// Sets what is called after OperationTimeout without progress, before operations are ended.
     void SetStalledCallback(std::function<void()> callback);
 
+    /// Sets what is called whenever OperationTimeout starts again.
+    void SetProgressCallback(std::function<void()> callback);
+
     /// @return in words, what the run waits for now; empty: nothing
     std::string GetAwaited() const;
 

@@ -14,6 +14,7 @@
 #include "ns3/scenario-point.h"
 #include "ns3/simulation.h"
 #include "ns3/sscp-course.h"
+#include "ns3/timeout-waits.h"
 
 namespace ns3
 {
@@ -107,15 +108,21 @@ KeyVerificationPart::Start(std::function<void()> ended)
     m_experiment->Install(m_devices.GetDevices(), m_devices.GetRegistry(), *m_tracker);
     m_faults->Schedule(faults);
     m_attacks->Schedule(faults);
+    // The experiment only ever waits for operations; short gaps between them are normal work.
+    m_network.waits->Begin(this, Seconds(1));
+    m_experiment->SetProgressCallback([this] { m_network.waits->ReportProgress(); });
     m_experiment->SetStalledCallback(
         [this, patience = m_network.scenario.GetTime("keyVerification.operationTimeout")] {
+            m_network.waits->ReportTimeout();
             m_network.missed.RecordTimeout(m_experiment->GetAwaited(),
                                            "keyVerification.operationTimeout",
                                            patience);
         });
-    m_experiment->SetPhaseCallbacks(
-        [this] { m_members.Open(); },
-        [this, ended = std::move(ended)] { m_ledger ? m_ledger->HandleEnded() : ended(); });
+    m_experiment->SetPhaseCallbacks([this] { m_members.Open(); },
+                                    [this, ended = std::move(ended)] {
+                                        m_network.waits->End(this);
+                                        m_ledger ? m_ledger->HandleEnded() : ended();
+                                    });
 }
 
 /// A ledger that keys are verified by tells what it waits for of this part.

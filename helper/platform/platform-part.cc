@@ -12,6 +12,7 @@
 #include "ns3/scenario-quantity.h"
 #include "ns3/simulation.h"
 #include "ns3/simulator.h"
+#include "ns3/timeout-waits.h"
 #include "ns3/trace-handlers.h"
 
 #include <algorithm>
@@ -393,6 +394,8 @@ void
 PlatformPart::Enroll()
 {
     const Time patience = m_network.scenario.GetTime("platform.patience");
+    m_network.waits->Begin(this, Seconds(1));
+    m_watchdog.SetProgressCallback([this] { m_network.waits->ReportProgress(); });
     m_watchdog.Start(patience, [this] { HandleStalled(); });
     if (!m_enrollment)
     {
@@ -461,6 +464,7 @@ PlatformPart::HandleRegistered(Device& device)
 void
 PlatformPart::HandleStalled()
 {
+    m_network.waits->ReportTimeout();
     m_network.missed.RecordTimeout(GetAwaitedWork(),
                                    "platform.patience",
                                    m_network.scenario.GetTime("platform.patience"));
@@ -476,6 +480,7 @@ PlatformPart::HandleStalled()
         return;
     }
     m_watchdog.Stop(); // without identities nobody can call the ledger
+    m_network.waits->End(this);
     m_enrollment->Abandon();
     m_phase = Phase::ABANDONED;
     m_asking();
@@ -486,6 +491,7 @@ void
 PlatformPart::StartAsking()
 {
     m_watchdog.Stop();
+    m_network.waits->End(this);
     m_phase = Phase::ASKING;
     m_start = Simulator::Now();
     m_asking();

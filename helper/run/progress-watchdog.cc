@@ -27,6 +27,16 @@ void
 ProgressWatchdog::ReportProgress()
 {
     m_progress = Simulator::Now();
+    if (m_progressed)
+    {
+        m_progressed();
+    }
+}
+
+void
+ProgressWatchdog::SetProgressCallback(std::function<void()> progressed)
+{
+    m_progressed = std::move(progressed);
 }
 
 void

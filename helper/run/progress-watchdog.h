@@ -35,9 +35,13 @@ class ProgressWatchdog
 
     void Stop();
 
+    /// Has @p progressed called at each ReportProgress, and at Start.
+    void SetProgressCallback(std::function<void()> progressed);
+
   private:
     Time m_progress; //!< when something last happened
     SilenceTimer m_timer;
+    std::function<void()> m_progressed; //!< may be null
 };
 
 } // namespace iotledger

@@ -20,44 +20,6 @@ namespace iotledger
 
 NS_OBJECT_ENSURE_REGISTERED(ResourceRecorder);
 
-/// What a node used between two readings.
-struct ResourceRecorder::Row
-{
-    Reading from;
-    Reading until;
-    uint64_t memory{0}; //!< [B] at the end
-    EnergyMeter::Joules joules;
-
-    bool IsIdle() const
-    {
-        return from.busy == until.busy && from.process == until.process &&
-               from.written == until.written && from.read == until.read &&
-               from.traffic.received == until.traffic.received &&
-               from.traffic.sent == until.traffic.sent;
-    }
-
-    void Append(const Row& next)
-    {
-        until = next.until;
-        for (const auto part :
-             {&EnergyMeter::Joules::idle, &EnergyMeter::Joules::busy, &EnergyMeter::Joules::radio})
-        {
-            if (auto& sum = joules.*part)
-            {
-                *sum += (next.joules.*part).value_or(0);
-            }
-        }
-    }
-};
-
-/// A node that is sampled.
-struct ResourceRecorder::Server
-{
-    Watched* node;
-    Row sample{};              //!< the latest
-    std::optional<Row> idle{}; //!< samples before it that are not in the table yet
-};
-
 TypeId
 ResourceRecorder::GetTypeId()
 {
@@ -99,7 +61,8 @@ ResourceRecorder::ResourceRecorder()
                "idle_j",
                "busy_j",
                "radio_j",
-               "energy_j"})
+               "energy_j",
+               "measured_s"})
 {
 }
 
@@ -124,10 +87,10 @@ ResourceRecorder::SetFlowNetwork(Ptr<FlowNetwork> flows)
 void
 ResourceRecorder::Watch(const Source& source)
 {
-    m_nodes.push_back({source, {}, {}, nullptr});
-    m_nodes.back().last = Read(m_nodes.back());
+    m_nodes.push_back({source, {}});
+    m_nodes.back().taken = Count(m_nodes.back());
     m_nodes.back().meter = m_makeMeter && source.node ? m_makeMeter(source) : nullptr;
-    const auto count = [](int64_t* bytes) {
+    const auto count = [](uint64_t* bytes) {
         return MakeSink<Ptr<const Packet>>(
             [bytes](Ptr<const Packet> packet) { *bytes += packet->GetSize(); });
     };
@@ -135,8 +98,8 @@ ResourceRecorder::Watch(const Source& source)
     {
         // A device without these trace sources (the loopback) is no link.
         auto device = source.node->GetDevice(i);
-        device->TraceConnectWithoutContext("PhyRxEnd", count(&m_nodes.back().packets.received));
-        device->TraceConnectWithoutContext("PhyTxEnd", count(&m_nodes.back().packets.sent));
+        device->TraceConnectWithoutContext("PhyRxEnd", count(&m_nodes.back().received));
+        device->TraceConnectWithoutContext("PhyTxEnd", count(&m_nodes.back().sent));
     }
     if (source.isSampled)
     {
@@ -144,7 +107,7 @@ ResourceRecorder::Watch(const Source& source)
         {
             Simulator::Schedule(m_interval, &ResourceRecorder::Sample, this);
         }
-        m_servers.push_back(std::make_shared<Server>(Server{&m_nodes.back()}));
+        m_servers.push_back({&m_nodes.back()});
     }
 }
 
@@ -160,15 +123,64 @@ ResourceRecorder::GetSources() const
 }
 
 void
-ResourceRecorder::Finish()
+ResourceRecorder::Suspend()
 {
+    AddIdleRows();
+    m_isSuspended = true;
+    for (auto& node : m_nodes)
+    {
+        if (!node.kept)
+        {
+            node.kept = std::make_unique<Usage>();
+        }
+        node.kept->Append(Take(node));
+    }
+}
+
+void
+ResourceRecorder::Resume()
+{
+    m_isSuspended = false;
+    for (const auto& [node, usage] : std::exchange(m_deferred, {}))
+    {
+        AddRow(*node, usage);
+    }
+}
+
+void
+ResourceRecorder::ExcludeSuspended()
+{
+    if (!m_isSuspended)
+    {
+        return;
+    }
     AddIdleRows();
     for (auto& node : m_nodes)
     {
-        if (Simulator::Now() > node.last.time)
+        const Usage rest = Take(node);
+        if (node.source.isSampled)
         {
-            AddRow(node.source, TakeRow(node));
+            if (const auto kept = std::move(node.kept))
+            {
+                WriteRow(node.source, *kept, kept->used.time);
+            }
+            m_deferred.emplace_back(&node, rest);
         }
+    }
+    for (const auto& [node, usage] : std::exchange(m_deferred, {}))
+    {
+        WriteRow(node->source, usage, Time());
+    }
+}
+
+void
+ResourceRecorder::Finish()
+{
+    Resume();
+    AddIdleRows();
+    for (auto& node : m_nodes)
+    {
+        AddRow(node, Take(node));
     }
 }
 
@@ -181,6 +193,7 @@ ResourceRecorder::GetTable() const
 void
 ResourceRecorder::DoDispose()
 {
+    m_deferred.clear();
     m_servers.clear();
     m_nodes.clear();
     m_makeMeter = nullptr;
@@ -192,36 +205,57 @@ void
 ResourceRecorder::Sample()
 {
     bool isIdle = ++m_samples > SEPARATE_SAMPLES;
-    for (const auto& server : m_servers)
+    for (auto& server : m_servers)
     {
-        const uint64_t memory = server->sample.memory;
-        server->sample = TakeRow(*server->node);
-        isIdle = isIdle && server->sample.IsIdle() && server->sample.memory == memory;
+        const uint64_t memory = server.sample.memory;
+        server.sample = Take(*server.node);
+        isIdle = isIdle && server.sample.isIdle && server.sample.memory == memory;
     }
     if (!isIdle)
     {
         AddIdleRows();
     }
-    for (const auto& server : m_servers)
+    for (auto& server : m_servers)
     {
         if (!isIdle)
         {
-            AddRow(server->node->source, server->sample);
+            AddRow(*server.node, server.sample);
         }
-        else if (server->idle)
+        else if (server.idle)
         {
-            server->idle->Append(server->sample);
+            server.idle->Append(server.sample);
         }
         else
         {
-            server->idle = server->sample;
+            server.idle = server.sample;
         }
     }
     Simulator::Schedule(m_interval, &ResourceRecorder::Sample, this);
 }
 
-ResourceRecorder::Reading
-ResourceRecorder::Read(const Watched& node) const
+void
+ResourceRecorder::Usage::Append(const Usage& later)
+{
+    used = {used.time + later.used.time,
+            used.busy + later.used.busy,
+            used.process + later.used.process,
+            used.written + later.used.written,
+            used.read + later.used.read,
+            used.received + later.used.received,
+            used.sent + later.used.sent};
+    until = later.until;
+    memory = later.memory;
+    for (std::size_t part = 0; part < joules.size(); ++part)
+    {
+        if (const auto more = later.joules[part])
+        {
+            joules[part] = joules[part].value_or(0) + *more;
+        }
+    }
+}
+
+ResourceRecorder::Counters
+ResourceRecorder::Count(const Watched& node) const
 {
     const auto& source = node.source;
     Time used;
@@ -229,29 +263,40 @@ ResourceRecorder::Read(const Watched& node) const
     {
         used += process->GetBusyTime();
     }
+    const auto traffic =
+        m_flows && source.node ? m_flows->GetTraffic(source.node->GetId()) : FlowNetwork::Traffic();
     return {Simulator::Now(),
             source.host->GetBusyTime(),
             used,
             source.disk ? source.disk->GetWrittenBytes() : 0,
             source.disk ? source.disk->GetReadBytes() : 0,
-            m_flows && source.node ? m_flows->GetTraffic(source.node->GetId()) : node.packets};
+            node.received + traffic.received,
+            node.sent + traffic.sent};
 }
 
-ResourceRecorder::Row
-ResourceRecorder::TakeRow(Watched& node) const
+ResourceRecorder::Usage
+ResourceRecorder::Take(Watched& node)
 {
-    Row row{node.last, Read(node), node.source.memory(), {}};
-    const auto& from = row.from;
-    const auto& until = node.last = row.until;
-    if (node.meter)
-    {
-        row.joules =
-            node.meter->Read(until.time - from.time,
-                             until.busy - from.busy,
-                             until.traffic.sent - from.traffic.sent,
-                             until.traffic.received - from.traffic.received);
-    }
-    return row;
+    const Counters now = Count(node);
+    const Counters before = std::exchange(node.taken, now);
+    Counters used{now.time - before.time,
+                  now.busy - before.busy,
+                  now.process - before.process,
+                  now.written - before.written,
+                  now.read - before.read,
+                  now.received - before.received,
+                  now.sent - before.sent};
+    const auto [idle, busy, radio] = node.meter
+                                         ? node.meter->Read(used.time,
+                                                            used.busy,
+                                                            static_cast<int64_t>(used.sent),
+                                                            static_cast<int64_t>(used.received))
+                                         : EnergyMeter::Joules();
+    const bool isIdle = used.busy.IsZero() && used.process.IsZero() && used.written == 0 &&
+                        used.read == 0 && used.received == 0 && used.sent == 0;
+    used.sent += CountBytes(node.source.sending, before.time, now.time);
+    used.written += CountBytes(node.source.writing, before.time, now.time);
+    return {used, now.time, node.source.memory(), {idle, busy, radio}, isIdle};
 }
 
 /// @return the bytes of a steady rate, so that those of successive times add up.
@@ -265,42 +310,55 @@ ResourceRecorder::CountBytes(DataRate rate, Time from, Time until)
 }
 
 void
-ResourceRecorder::AddRow(const Source& source, const Row& row)
+ResourceRecorder::AddIdleRows()
 {
-    const auto& from = row.from;
-    const auto& until = row.until;
-    const double utilization = (until.busy - from.busy).GetDouble() /
-                               ((until.time - from.time).GetDouble() * source.host->GetCores());
-    m_table.Cell(m_run).Cell(until.time).Cell(source.hostName).Cell(source.name);
-    m_table.Cell(source.role).Cell(utilization);
-    m_table.Cell(until.traffic.received - from.traffic.received);
-    m_table.Cell(until.traffic.sent - from.traffic.sent +
-                 CountBytes(source.sending, from.time, until.time));
-    m_table.Cell(until.written - from.written + CountBytes(source.writing, from.time, until.time));
-    m_table.Cell(until.read - from.read);
-    m_table.Cell(row.memory);
-    source.processes.empty() ? m_table.Cell("") : m_table.Cell(until.process - from.process);
-    const auto [idle, busy, radio] = row.joules;
+    for (auto& server : m_servers)
+    {
+        if (const auto idle = std::exchange(server.idle, std::nullopt))
+        {
+            AddRow(*server.node, *idle);
+        }
+    }
+}
+
+void
+ResourceRecorder::AddRow(Watched& node, const Usage& usage)
+{
+    if (m_isSuspended)
+    {
+        m_deferred.emplace_back(&node, usage);
+        return;
+    }
+    const auto kept = std::move(node.kept);
+    if (kept)
+    {
+        kept->Append(usage);
+    }
+    const Usage& whole = kept ? *kept : usage;
+    WriteRow(node.source, whole, whole.used.time);
+}
+
+void
+ResourceRecorder::WriteRow(const Source& source, const Usage& usage, Time measured)
+{
+    const auto& used = usage.used;
+    if (used.time.IsZero())
+    {
+        return;
+    }
+    m_table.Cell(m_run).Cell(usage.until).Cell(source.hostName).Cell(source.name).Cell(source.role);
+    m_table.Cell(used.busy.GetDouble() / (used.time.GetDouble() * source.host->GetCores()));
+    m_table.Cell(used.received).Cell(used.sent).Cell(used.written).Cell(used.read);
+    m_table.Cell(usage.memory);
+    source.processes.empty() ? m_table.Cell("") : m_table.Cell(used.process);
+    const auto& [idle, busy, radio] = usage.joules;
     const auto total =
         idle && busy ? std::optional(*idle + *busy + radio.value_or(0)) : std::nullopt;
     for (const auto& joules : {idle, busy, radio, total})
     {
         joules ? m_table.Cell(*joules) : m_table.Cell("");
     }
-    m_table.EndRow();
-}
-
-void
-ResourceRecorder::AddIdleRows()
-{
-    for (const auto& server : m_servers)
-    {
-        if (server->idle)
-        {
-            AddRow(server->node->source, *server->idle);
-            server->idle.reset();
-        }
-    }
+    m_table.Cell(measured).EndRow();
 }
 
 } // namespace iotledger

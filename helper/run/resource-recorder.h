@@ -16,10 +16,13 @@
 #include "ns3/nstime.h"
 #include "ns3/object.h"
 
+#include <array>
 #include <deque>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace ns3
@@ -39,8 +42,12 @@ struct Machine;
  * included; the bytes of memory in use at the end of that time; and its joules, if it has an
  * EnergyMeter. Servers are sampled every Interval, and all nodes at the end of the run.
  *
- * After the first SEPARATE_SAMPLES samples, successive ones in which all servers were idle share one
- * row for each server. So the table of a long run grows with what happens, and loses nothing.
+ * After the first SEPARATE_SAMPLES samples, successive ones in which all servers were idle share
+ * one row for each server. So the table of a long run grows with what happens, and loses nothing.
+ *
+ * Time in which the run only waited for a timeout (TimeoutWaits) is not measured; the column
+ * measured_s has the rest. A server's rows of that time have measured_s 0. The one row of any
+ * other node leaves that time out of all its figures.
  */
 class ResourceRecorder : public Object
 {
@@ -86,6 +93,12 @@ class ResourceRecorder : public Object
     void Watch(const Source& source);
     std::vector<const Source*> GetSources() const; //!< they last as long as the recorder
 
+    /// Notes what the nodes have used until now, as the time from now on may be left out.
+    void Suspend();
+
+    void Resume();           //!< the time since Suspend or ExcludeSuspended is measured after all
+    void ExcludeSuspended(); //!< it is not. The recorder stays suspended, if it is
+
     /// Adds the last row of every node: the run ends now.
     void Finish();
 
@@ -95,34 +108,56 @@ class ResourceRecorder : public Object
     void DoDispose() override;
 
   private:
-    /// What a node has used since the run began.
-    struct Reading
+    /// What a node has used since the run began, or in some time.
+    struct Counters
     {
         Time time;
-        Time busy;                    //!< Host::GetBusyTime
-        Time process;                 //!< busy time of the processes
-        uint64_t written{0};          //!< [B] to the disk
-        uint64_t read{0};             //!< [B] from the disk
-        FlowNetwork::Traffic traffic; //!< of its links
+        Time busy;            //!< Host::GetBusyTime
+        Time process;         //!< busy time of the processes
+        uint64_t written{0};  //!< [B] to the disk
+        uint64_t read{0};     //!< [B] from the disk
+        uint64_t received{0}; //!< [B]
+        uint64_t sent{0};     //!< [B]
+    };
+
+    /// The figures of a row.
+    struct Usage
+    {
+        Counters used;
+        Time until;
+        uint64_t memory{0};                          //!< [B] in use at the end
+        std::array<std::optional<double>, 3> joules; //!< idle, busy and radio
+        bool isIdle{false};                          //!< nothing was used but the background
+
+        void Append(const Usage& later);
     };
 
     struct Watched
     {
         Source source;
-        Reading last;                       //!< at the last sample
-        FlowNetwork::Traffic packets;       //!< of its links until now, without a flow network
-        std::shared_ptr<EnergyMeter> meter; //!< null: its joules are not known
+        Counters taken;       //!< at the last call of Take
+        uint64_t received{0}; //!< [B] of packets so far
+        uint64_t sent{0};     //!< [B] of packets so far
+
+        std::shared_ptr<EnergyMeter> meter{}; //!< null: its joules are not known
+        std::unique_ptr<Usage> kept{};        //!< what Suspend has taken for its next row, or null
     };
 
-    struct Row;
-    struct Server;
+    /// A node that is sampled.
+    struct Server
+    {
+        Watched* node;
+        Usage sample{};              //!< the latest
+        std::optional<Usage> idle{}; //!< samples before it that are not in the table yet
+    };
 
-    Reading Read(const Watched& node) const;
-    Row TakeRow(Watched& node) const; //!< @return what it used since its last sample
+    Counters Count(const Watched& node) const;
+    Usage Take(Watched& node); //!< @return what it has used since the last call
     static uint64_t CountBytes(DataRate rate, Time from, Time until);
     void Sample();
-    void AddRow(const Source& source, const Row& row);
     void AddIdleRows();
+    void AddRow(Watched& node, const Usage& usage); //!< later, if the recorder is suspended
+    void WriteRow(const Source& source, const Usage& usage, Time measured);
 
     uint64_t m_run{0};
     Time m_interval;
@@ -131,7 +166,10 @@ class ResourceRecorder : public Object
     MeterMaker m_makeMeter;
     Ptr<FlowNetwork> m_flows;    //!< null: packets travel
     std::deque<Watched> m_nodes; //!< callbacks point into it: a deque leaves its elements in place
-    std::vector<std::shared_ptr<Server>> m_servers; //!< those of m_nodes that are sampled
+    std::vector<Server> m_servers;
+
+    bool m_isSuspended{false};
+    std::vector<std::pair<Watched*, Usage>> m_deferred; //!< rows of the time since then
 };
 
 } // namespace iotledger

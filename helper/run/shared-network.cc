@@ -19,6 +19,7 @@
 #include "ns3/sites-topology.h"
 #include "ns3/star-topology.h"
 #include "ns3/tcp-transport.h"
+#include "ns3/timeout-waits.h"
 #include "ns3/tree-topology.h"
 #include "ns3/uinteger.h"
 
@@ -155,7 +156,8 @@ SharedNetwork::SharedNetwork(const ScenarioPoint& said,
       transport(MakeTransport(said, flows)),
       resources(CreateObject<ResourceRecorder>()),
       events(number),
-      faults(said.GetNodeFaults(), nodes, events)
+      faults(said.GetNodeFaults(), nodes, events),
+      waits(std::make_shared<TimeoutWaits>(*resources, partition ? &partition->GetMail() : nullptr))
 {
     topology->SetLinkAdjuster(MakeLinkAdjuster(*this));
     topology->SetFlowNetwork(flows, MakePacketFilter(scenario));

@@ -34,6 +34,7 @@ namespace iotledger
 class AccessLinks;
 class Partition;
 class ScenarioPoint;
+class TimeoutWaits;
 
 /// Where a node stands in a picture of the network, from top to bottom. @ingroup iot-ledger
 enum class NodeTier
@@ -94,6 +95,7 @@ struct SharedNetwork
     MissedEvents missed{events};
     std::vector<NetworkNode> nodes; //!< of all parts, in the order in which they were added
     FaultSchedule faults;
+    std::shared_ptr<TimeoutWaits> waits; //!< parts tell it when they only wait for a timeout
 
   private:
     std::map<std::string, int> m_outages; //!< faults that keep the link of a node down now

@@ -18,6 +18,9 @@
 #include "ns3/scenario-point.h"
 #include "ns3/simulated-clock.h"
 #include "ns3/simulator.h"
+#include "ns3/timeout-waits.h"
+
+#include <algorithm>
 
 namespace ns3
 {
@@ -134,6 +137,7 @@ Simulation::Start(const std::string& folder)
     m_tracer = std::make_unique<RunTracer>(m_network.traces, folder, GetRows());
     for (const auto& added : m_parts)
     {
+        m_network.waits->AddWork([&part = *added.part] { return !part.GetAwaited().empty(); });
         added.part->Start([this] { StopIfDone(); });
     }
     if (!m_network.faults.IsHeld())
@@ -239,9 +243,11 @@ Simulation::WatchMachines()
 void
 Simulation::StopIfDone() const
 {
-    if (!m_network.partition && GetAwaited().empty())
+    m_network.waits->ReportProgress();
+    const auto isDone = [](const Added& added) { return added.part->GetAwaited().empty(); };
+    if (std::all_of(m_parts.begin(), m_parts.end(), isDone))
     {
-        Simulator::Stop();
+        m_network.partition ? m_network.waits->Begin(this) : Simulator::Stop();
     }
 }
 
@@ -254,7 +260,7 @@ Simulation::GetAwaited() const
         const auto awaited = added.part->GetAwaited();
         all += (all.empty() || awaited.empty() ? "" : ", and for ") + awaited;
     }
-    return all;
+    return all.empty() ? m_network.waits->GetAwaited() : all;
 }
 
 std::vector<NodeRow>
@@ -280,6 +286,7 @@ RunStatistics
 Simulation::Finish()
 {
     m_tracer->Close();
+    m_network.resources->ExcludeSuspended(); // before parts report what they end as progress
     for (const auto& added : m_parts)
     {
         added.part->Halt();

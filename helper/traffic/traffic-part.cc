@@ -13,6 +13,7 @@
 #include "ns3/scenario-point.h"
 #include "ns3/simulation.h"
 #include "ns3/simulator.h"
+#include "ns3/timeout-waits.h"
 #include "ns3/trace-handlers.h"
 
 namespace ns3
@@ -116,7 +117,12 @@ TrafficPart::Start(std::function<void()> ended)
     {
         EndConnecting();
     }
+    m_watchdog.SetProgressCallback([this] { m_network.waits->ReportProgress(); });
     Simulator::Schedule(m_network.scenario.GetTime("traffic.startSpread"), [this] {
+        if (m_phase == Phase::CONNECTING || m_phase == Phase::WAITING)
+        {
+            m_network.waits->Begin(this);
+        }
         if (m_phase != Phase::OVER)
         {
             m_watchdog.Start(m_network.scenario.GetTime("traffic.patience"),
@@ -348,6 +354,7 @@ TrafficPart::HandleStalled()
 {
     if (m_phase == Phase::CONNECTING)
     {
+        m_network.waits->ReportTimeout();
         m_network.missed.RecordTimeout(GetAwaited(),
                                        "traffic.patience",
                                        m_network.scenario.GetTime("traffic.patience"));
@@ -355,6 +362,7 @@ TrafficPart::HandleStalled()
     }
     else if (m_phase == Phase::DELIVERING)
     {
+        m_network.waits->ReportTimeout();
         End();
     }
 }
@@ -378,12 +386,14 @@ TrafficPart::StartPublishing()
 {
     const Time duration = m_network.scenario.GetTime("traffic.duration");
     m_phase = Phase::PUBLISHING;
+    m_network.waits->End(this);
     for (const auto& publisher : m_publishers)
     {
         publisher->Start(duration);
     }
     Simulator::Schedule(duration, [this] {
         m_phase = Phase::DELIVERING;
+        m_network.waits->Begin(this);
         m_watchdog.ReportProgress();
         EndIfDelivered();
     });
@@ -402,6 +412,7 @@ void
 TrafficPart::End()
 {
     m_phase = Phase::OVER;
+    m_network.waits->End(this);
     m_watchdog.Stop();
     m_ended();
 }

@@ -104,7 +104,7 @@ def test_idle_samples_that_share_a_row_lose_nothing(fidelity):
     assert (rows["idle_j"] / lengths).tolist() == pytest.approx([rows["idle_j"].iloc[0] / 0.01] * len(rows))
     summary = result.summary.set_index("quantity")
     for name, column in (("broker.cpu", "cpu_util"), ("broker.memory", "memory_bytes")):
-        samples = pd.Series(np.repeat(rows[column].to_numpy(), times))
+        samples = pd.Series(np.repeat(rows[column].to_numpy(), times * (rows["measured_s"] > 0)))
         assert summary.loc[name, ["count", "mean", "stddev", "p50", "p99", "max"]].tolist() == pytest.approx(
             [len(samples), samples.mean(), samples.std(), samples.median(), samples.quantile(0.99), samples.max()],
             rel=1e-3)

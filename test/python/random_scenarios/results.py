@@ -254,6 +254,11 @@ def _check_resources(rows: list[Row]) -> Iterator[str]:
         if not 0 <= float(row["cpu_util"]) <= 1 + 1e-9:
             yield f"resources.csv: a host is busy more than all the time: {row}"
             return
+    measured: Counter[tuple[str, str]] = Counter()
+    for row in rows:
+        measured[row["node"], row["role"]] += round(Decimal(row["measured_s"]).scaleb(9))
+    if len(set(measured.values())) > 1:
+        yield f"resources.csv: nodes were measured for different times: {measured.most_common()[::len(measured) - 1]}"
 
 
 def _is_calm(scenario: il.Scenario) -> bool:
