@@ -6,11 +6,12 @@
 Run after `./iot-ledger build`: PYTHONPATH=analysis /usr/bin/python3 doc/radio-and-energy.py
 """
 
+import math
 import re
 import tempfile
 from functools import cache
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 import iotledger as il
 import yaml
@@ -18,8 +19,11 @@ from iotledger.text import human
 
 PAGE = Path(__file__).with_name("radio-and-energy.rst")
 SCENARIO = Path(__file__).parents[1] / "scenarios" / "radio-and-energy.yaml"
+ESP32 = Path(__file__).parents[1] / "profiles" / "esp32.yaml"
 PROFILES = ("wifi", "802.15.4", "lte-m", "nb-iot", "lorawan-backhaul")
 KEYS = ("rate", "downRate", "delay", "jitter", "loss", "duty", "wakeTime", "sleepAfter")
+LISTENERS = ("{ profile: wifi }", "{ profile: 802.15.4 }", "{ profile: lte-m }", "{ profile: nb-iot }",
+             "{ profile: wifi, sleepAfter: 50ms, wakeTime: 51ms }")
 RUNS = 4  # whose mean is taken
 ESP32_VOLTS, NRF9160_VOLTS = 3.3, 5.0  # at which the profiles have their figures
 
@@ -29,12 +33,20 @@ class Visit(NamedTuple):
 
     seconds: float  # until the first reading has arrived
     busy: float  # [J]
-    radio: float  # [J], until it sleeps again
+    radio: float  # [J], until it sleeps again; of a radio that always listens, until the first reading has arrived
     idle: float  # [W]
 
     def charge(self) -> float:
         """All that the ESP32 draws for it [C]."""
         return (self.busy + self.radio + self.idle * self.seconds) / ESP32_VOLTS
+
+
+class Reading(NamedTuple):
+    """What a message takes."""
+
+    latency: float  # [s], the mean
+    p99: float  # [s]
+    radio: float | None  # [J]; None: the profile has no figures
 
 
 class Comparison(NamedTuple):
@@ -47,36 +59,51 @@ class Comparison(NamedTuple):
     simulated: float
 
 
+def link_of(profile: str) -> dict[str, Any]:
+    """The values of a profile, as a resolved scenario has them."""
+    scenario = il.Scenario.load(SCENARIO).at_point({"network.link.profile": profile})
+    return dict(yaml.safe_load(scenario.to_yaml())["network"]["link"])
+
+
 @cache
-def visit(profile: str, tls: str = "", readings: int = 1, payload: int = 100) -> Visit:
+def visit(profile: str, tls: str = "", readings: int = 1, payload: int = 100, certificate: str = "ecdsa-p256",
+          checks_chain: bool = True) -> Visit:
     """Boards connect and publish at once, and again every 40 s. @param tls its version; none: plain TCP"""
-    secured = {"transport": "tls", "tls": {"version": tls, "group": "p-256" if tls == "1.2" else "x25519"}}
+    secured = {"transport": "tls", "tls": {"version": tls, "group": "p-256" if tls == "1.2" else "x25519",
+                                           "certificate": certificate}}
+    duration = "80s" if "sleepAfter" in link_of(profile) else "1ms"
     with tempfile.TemporaryDirectory() as folder:
+        board = yaml.safe_load(ESP32.read_text(encoding="utf-8"))
+        if not checks_chain:
+            board["operations"]["x509-verify"]["cost"] = "0ms"
+        (Path(folder) / "board.yaml").write_text(yaml.safe_dump(board))
         times = Path(folder) / "times.txt"
         times.write_text("".join(f"{40 * number}\n" for number in range(readings)))
         runs = [il.run({"network": {"link": {"profile": profile}, **(secured if tls else {})},
-                        "hosts": {"publisher": {"profile": "esp32"}}, "mqtt": {"keepAlive": "0s"},
-                        "traffic": {"duration": "80s", "startSpread": "0s",
+                        "hosts": {"publisher": {"profile": f"{folder}/board.yaml"}}, "mqtt": {"keepAlive": "0s"},
+                        "traffic": {"duration": duration, "startSpread": "0s",
                                     "publishers": {"arrivals": "recorded", "times": str(times), "qos": 1,
                                                    "payload": f"{payload}B"}}}, run=run)
                 for run in range(1, RUNS + 1)]
     boards = [result.resources.query("role == 'publisher'").iloc[0] for result in runs]
     return Visit(sum(result.telemetry["received_s"].min() for result in runs) / RUNS,
                  sum(board["busy_j"] for board in boards) / RUNS, sum(board["radio_j"] for board in boards) / RUNS,
-                 boards[0]["idle_j"] / boards[0]["time_s"])
+                 boards[0]["idle_j"] / boards[0]["measured_s"])
 
 
 def comparisons() -> list[Comparison]:
     """The measurements that the page names, each beside a simulation of about the same."""
-    plain, secured = visit("wifi"), visit("wifi", "1.2")
+    plain, secured = visit("wifi"), visit("wifi", "1.2", checks_chain=False)
     added = secured.seconds - plain.seconds
+    with_rsa = visit("wifi", "1.2", certificate="rsa-2048")  # its chain takes only 3 ms
 
     def message(profile: str) -> float:
         return (visit(profile, readings=2, payload=400).radio - visit(profile, payload=400).radio) / NRF9160_VOLTS
 
     return [
         Comparison("ESP32 on Wi-Fi: connect by MQTT and publish", "1", "C", 8.4, 1e3 * plain.charge()),
-        Comparison("ESP32 on Wi-Fi: time that TLS adds", "2", "s", 710, 1e3 * added),
+        Comparison("ESP32 on Wi-Fi: time that TLS adds (ECDSA)", "2", "s", 710, 1e3 * added),
+        Comparison("ESP32 on Wi-Fi: time that TLS adds (RSA)", "2", "s", 710, 1e3 * (with_rsa.seconds - plain.seconds)),
         Comparison("ESP32 on Wi-Fi: current meanwhile", "3", "A", 120,
                    1e3 * (secured.charge() - plain.charge()) / added),
         Comparison("nRF9160 on LTE-M: a message and its answer", "4", "C", 108, 1e3 * message("lte-m")),
@@ -87,17 +114,46 @@ def comparisons() -> list[Comparison]:
                    1e3 * visit("nb-iot", "1.2").radio / NRF9160_VOLTS)]
 
 
+@cache
+def reading(profile: str, transport: str = "tcp") -> Reading:
+    """The shipped scenario at one point."""
+    point = il.Scenario.load(SCENARIO).at_point({"network.link.profile": profile, "network.transport": transport})
+    rows = il.run(point).summary.set_index("quantity")
+    return Reading(rows.at["telemetry.latency", "mean"], rows.at["telemetry.latency", "p99"],
+                   rows["mean"].get("energy.publisher.reading.radio"))
+
+
+@cache
+def listener(link: str) -> Reading:
+    """A node waits an hour for one command. @param link keys of its link, in YAML"""
+    rows = il.run({"network": {"fidelity": "message", "links": [{"nodes": "subscriber1", **yaml.safe_load(link)}]},
+                   "mqtt": {"keepAlive": "0s"},
+                   "traffic": {"duration": "1h", "publishers": {"payload": "20B", "interval": "1h"}}}
+                  ).summary.set_index("quantity")
+    return Reading(rows.at["telemetry.latency", "mean"], rows.at["telemetry.latency", "p99"],
+                   rows.at["energy.subscriber.radio", "mean"])
+
+
+def joules(value: float | None) -> str:
+    """A cell of a table."""
+    return "unknown" if value is None else human(value, "J")
+
+
 def readings() -> list[str]:
     """The shipped scenario: a line for each profile."""
     lines = ["link,mean latency,p99,radio for a reading,the same with TLS"]
     for profile in PROFILES:
-        plain, secured = (il.run(il.Scenario.load(SCENARIO).at_point(
-            {"network.link.profile": profile, "network.transport": transport})).summary.set_index("quantity")
-            for transport in ("tcp", "tls"))
-        lines.append(",".join([
-            profile, *(human(plain.at["telemetry.latency", column], "s") for column in ("mean", "p99")),
-            *(human(rows.at["energy.publisher.reading.radio", "mean"], "J") for rows in (plain, secured))]))
+        plain = reading(profile)
+        lines.append(",".join([profile, human(plain.latency, "s"), human(plain.p99, "s"), joules(plain.radio),
+                               joules(reading(profile, "tls").radio)]))
     return lines
+
+
+def listeners() -> list[str]:
+    """What it costs to be reachable."""
+    return ["link,latency of the command,radio in that hour",
+            *(f'"``{link}``",{human(listener(link).latency, "s")},{joules(listener(link).radio)}'
+              for link in LISTENERS)]
 
 
 def handshakes() -> list[str]:
@@ -106,7 +162,8 @@ def handshakes() -> list[str]:
     for profile in PROFILES:
         plain, secured = visit(profile), visit(profile, "1.3")
         lines.append(",".join([profile, human(plain.seconds, "s"), human(secured.seconds, "s"),
-                               human(secured.busy - plain.busy, "J"), human(secured.radio - plain.radio, "J")]))
+                               human(secured.busy - plain.busy, "J"),
+                               joules(None if math.isnan(plain.radio) else secured.radio - plain.radio)]))
     return lines
 
 
@@ -114,8 +171,7 @@ def links() -> list[str]:
     """The values of the profiles, as a resolved scenario has them."""
     lines = [",".join(("profile", *KEYS))]
     for profile in PROFILES:
-        scenario = il.Scenario.load(SCENARIO).at_point({"network.link.profile": profile})
-        link = yaml.safe_load(scenario.to_yaml())["network"]["link"]
+        link = link_of(profile)
         lines.append(",".join((profile, *(str(link.get(key, "")) for key in KEYS))))
     return lines
 
@@ -127,9 +183,12 @@ def published() -> list[str]:
               f"{row.simulated / row.published:.2f}" for row in comparisons())]
 
 
+TABLES = (readings, listeners, handshakes, links, published)
+
+
 def page() -> str:
     """The page, with its tables made anew."""
-    tables = iter((readings(), handshakes(), links(), published()))
+    tables = (table() for table in TABLES)
     return re.sub(r"(^\.\. csv-table::\n   :header-rows: 1\n\n)(?:   .+\n)+",
                   lambda found: found[1] + "".join(f"   {line}\n" for line in next(tables)),
                   PAGE.read_text(encoding="utf-8"), flags=re.MULTILINE)
@@ -137,4 +196,4 @@ def page() -> str:
 
 if __name__ == "__main__":
     PAGE.write_text(page(), encoding="utf-8")
-    print("\n\n".join("\n".join(table()) for table in (readings, handshakes, links, published)))
+    print("\n\n".join("\n".join(table()) for table in TABLES))

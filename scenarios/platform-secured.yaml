@@ -10,15 +10,15 @@ network:
   links:
     - { nodes: [peer*, orderer*, client*, provider*], rate: 1Gbps, delay: 1ms }
 
-hosts:
-  application: { profile: esp32, cores: 1 } # the sensors
-  gateway: { profile: raspberry-pi-4, cores: 4 }
+hosts:                                      # speed 1: Fabric's client has the costs of a server's
+  application: { profile: esp32, cores: 1, speed: 1 } # the sensors
+  gateway: { profile: raspberry-pi-4, cores: 4, speed: 1 }
 
 fabric: { BatchTimeout: 500ms }
 
 keyVerification:                            # how keys are verified
   protocol: sscp                            # which includes MTP
-  registration: provisioned                 # an ESP32 would need minutes to make a key pair
+  registration: provisioned                 # an ESP32 would need seconds to make a key pair
   devices: 2                                # two more witnesses, which send nothing
   rounds: 0
   topics: { count: 1, subscribersPerTopic: 1 }

@@ -288,7 +288,7 @@ def describe_machine() -> dict[str, str]:
     """Processor, kernel, broker and date."""
     model = "unknown processor"
     for line in Path("/proc/cpuinfo").read_text(encoding="utf-8").splitlines():
-        if line.startswith("model name"):
+        if line.startswith(("model name", "Model")):  # the latter on a Raspberry Pi
             model = line.split(":", 1)[1].strip()
             break
     return {

@@ -7,6 +7,7 @@
 #include "fabric-checks.h"
 
 #include "ns3/fabric-cost-profile.h"
+#include "ns3/profile-warnings.h"
 #include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
 #include "ns3/text-pattern.h"
@@ -214,6 +215,31 @@ CountTransactions(const ScenarioPoint& point, double servers)
     return transactions;
 }
 
+/// Refuses costs that cannot be read, and warns of hosts for which they do not hold.
+void
+CheckCosts(ScenarioPoint& point)
+{
+    std::string machine = "a server";
+    point.CheckProfile("fabric.costs", "a cost profile", [&machine](const auto& name) {
+        machine = FabricCostProfile::Load(name).GetDescription();
+    });
+    std::vector<std::string>
+        roles{"application", "ca", "client", "gateway", "orderer", "peer", "provider"};
+    if (point.FindText("keyVerification.verification.type") == "ledger")
+    {
+        roles.emplace_back("device");
+    }
+    for (const auto& group : point.GetEntries("devices"))
+    {
+        if (group.GetFlag("ledger"))
+        {
+            roles.push_back(group.GetLabel());
+        }
+    }
+    WarnOfCostsOnSlowHosts(point, roles, "the costs of Fabric's programs (fabric.costs)", machine);
+    WarnOfDisksOnSlowHosts(point, {"orderer", "peer", "store"});
+}
+
 } // namespace
 
 void
@@ -246,7 +272,7 @@ CheckLedger(ScenarioPoint& point)
     RunLength::WarnOfSamples(point,
                              static_cast<double>(servers),
                              1 / point.GetTime("fabric.EtcdRaft.TickInterval").GetSeconds());
-    point.CheckProfile("fabric.costs", "a cost profile", FabricCostProfile::Load);
+    CheckCosts(point);
 }
 
 void

@@ -81,7 +81,7 @@ FabricCostProfile::FabricCostProfile(const ProfileFile& file)
                                     "orderer",
                                     "client"});
     m_name = root.Get("name").GetText();
-    root.Get("description").GetText();
+    m_description = root.Get("description").GetText();
     root.Get("library").GetText();
     for (const auto& [section, type] : {std::pair{"host", Host::GetTypeId()},
                                         std::pair{"disk", Disk::GetTypeId()},
@@ -148,6 +148,12 @@ const std::string&
 FabricCostProfile::GetName() const
 {
     return m_name;
+}
+
+const std::string&
+FabricCostProfile::GetDescription() const
+{
+    return m_description;
 }
 
 const std::string&

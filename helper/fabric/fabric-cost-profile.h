@@ -51,7 +51,8 @@ class FabricCostProfile
     static FabricCostProfile Load(const std::string& nameOrPath);
 
     const std::string& GetName() const;
-    const std::string& GetDigest() const; //!< @return hexadecimal SHA-256 of the file
+    const std::string& GetDescription() const; //!< @return the machine
+    const std::string& GetDigest() const;      //!< @return hexadecimal SHA-256 of the file
 
     /// Sets the attributes of @p object that a section has.
     /// @param section host, disk, peer, chaincode, orderer, client, or process.ROLE
@@ -69,6 +70,7 @@ class FabricCostProfile
               const ProfileValue& value);
 
     std::string m_name;
+    std::string m_description;
     std::string m_digest;
     std::map<std::string, Settings> m_sections;
 };

@@ -6,6 +6,7 @@
 
 #include "ns3/mqtt-broker-profile.h"
 #include "ns3/node-group.h"
+#include "ns3/profile-warnings.h"
 #include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
 #include "ns3/section.h"
@@ -30,7 +31,14 @@ class MqttSection : public Section
 
     void Check(ScenarioPoint& point) const override
     {
-        point.CheckProfile("mqtt.profile", "a broker profile", MqttBrokerProfile::Read);
+        std::string machine;
+        point.CheckProfile("mqtt.profile", "a broker profile", [&machine](const auto& name) {
+            machine = MqttBrokerProfile::Read(name).GetMachine();
+        });
+        if (point.GetText("mqtt.profile") != "none")
+        {
+            WarnOfCostsOnSlowHosts(point, {"broker"}, "the costs of mqtt.profile", machine);
+        }
         if (const double keepAlive = point.GetTime("mqtt.keepAlive").GetSeconds(); keepAlive > 0)
         {
             RunLength::WarnOfSamples(point,

@@ -54,6 +54,7 @@ AccessLinks::Adjust(uint32_t node,
         if (settings.isWhole)
         {
             use.energy = settings.energy;
+            use.hasProfile = settings.hasProfile;
             attributes.clear();
         }
         link.rate = settings.rate.value_or(link.rate);
@@ -87,7 +88,7 @@ AccessLinks::Adjust(uint32_t node,
             use.radio->SetAttribute(attribute, *value);
         }
     }
-    if (use.radio || use.energy)
+    if (use.radio || use.hasProfile)
     {
         m_uses.resize(std::max<std::size_t>(m_uses.size(), node + 1));
         m_uses[node] = use;
@@ -118,7 +119,8 @@ AccessLinks::Read(const ScenarioFields& fields, const std::string& prefix)
     Settings settings;
     const auto name = fields.FindText(prefix + "profile");
     settings.isWhole = !name.empty();
-    if (settings.isWhole && name != "none")
+    settings.hasProfile = settings.isWhole && name != "none";
+    if (settings.hasProfile)
     {
         if (m_profiles.count(name) == 0)
         {

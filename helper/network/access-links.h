@@ -40,6 +40,7 @@ class AccessLinks
     {
         Ptr<Radio> radio;                   //!< null: the link behaves as a wire
         const RadioEnergy* energy{nullptr}; //!< null: its profile has no figures
+        bool hasProfile{false};             //!< other than none
     };
 
     /// @param stream of the random numbers that all radios draw
@@ -60,7 +61,8 @@ class AccessLinks
     /// What one place in a scenario says of a link.
     struct Settings
     {
-        bool isWhole{false}; //!< it names a profile
+        bool isWhole{false};    //!< it names a profile
+        bool hasProfile{false}; //!< other than none
         const RadioEnergy* energy{nullptr};
         std::optional<DataRate> rate;
         std::optional<DataRate> downRate;

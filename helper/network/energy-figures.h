@@ -38,7 +38,7 @@ ProfileValue ReadFigure(const ProfileValue& figure);
  *       received: FIGURE
  *       active: FIGURE           such as 155mW (uW, mW, W, kW)
  *       activeTime: FIGURE
- *       awake: FIGURE
+ *       awake: FIGURE            all the time, if the link has no sleepAfter
  *       wake: FIGURE
  */
 struct RadioEnergy
@@ -70,7 +70,7 @@ struct MachineEnergy
 {
     std::optional<double> idle;       //!< [W]; none: neither it nor perCore is known
     double perCore{0};                //!< [W] that a core adds while it works
-    std::optional<RadioEnergy> radio; //!< holds unless the link's profile has figures
+    std::optional<RadioEnergy> radio; //!< holds unless the link has a profile
 
     /// @param host an entry of `hosts:`; its `power` goes before its profile @throws ScenarioError
     static MachineEnergy Read(const ScenarioFields& host);

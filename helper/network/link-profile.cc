@@ -6,6 +6,7 @@
 
 #include "link-profile.h"
 
+#include "ns3/point-warnings.h"
 #include "ns3/profile-file.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
@@ -26,10 +27,40 @@ const std::initializer_list<std::string_view> KEYS =
 
 using LinkProfiles = std::map<std::string, LinkProfile>; //!< by name or path
 
+/// Warns of a link that has the delay of a listening radio and the energy of a sleeping one.
+void
+WarnOfMixedModes(ScenarioPoint& point,
+                 const ScenarioFields& link,
+                 const std::string& prefix,
+                 const RadioEnergy& energy)
+{
+    const auto has = [&](const std::string& key) {
+        return link.Find(prefix + key) && !link.GetTime(prefix + key).IsZero();
+    };
+    if (!has("sleepAfter") && energy.awake == 0)
+    {
+        PointWarnings::Add(point,
+                           link,
+                           prefix + "profile",
+                           "without sleepAfter the radio always listens, but the profile has no "
+                           "energy.awake, so its joules leave listening out");
+    }
+    else if (has("sleepAfter") && !has("wakeTime"))
+    {
+        PointWarnings::Add(
+            point,
+            link,
+            prefix + "profile",
+            "with sleepAfter but no wakeTime, the radio has the joules of one that sleeps "
+            "and the delay of one that listens");
+    }
+}
+
 /// @param prefix of the link's keys in @p fields
 void
-FillIn(ScenarioFields& fields, const std::string& prefix, LinkProfiles& profiles)
+FillIn(ScenarioPoint& point, ScenarioFields& fields, const std::string& prefix)
 {
+    auto& profiles = point.GetCache<LinkProfiles>();
     const auto name = fields.FindText(prefix + "profile");
     if (name.empty())
     {
@@ -70,6 +101,10 @@ FillIn(ScenarioFields& fields, const std::string& prefix, LinkProfiles& profiles
     {
         fields.SetDefault(prefix + key, text);
     }
+    if (const auto& energy = profiles[name].energy)
+    {
+        WarnOfMixedModes(point, fields, prefix, *energy);
+    }
 }
 
 } // namespace
@@ -107,11 +142,10 @@ LinkProfile::Load(const std::string& nameOrPath)
 void
 FillInLinkProfiles(ScenarioPoint& point)
 {
-    auto& profiles = point.GetCache<LinkProfiles>();
-    FillIn(point, LINK, profiles);
+    FillIn(point, point, LINK);
     for (auto& entry : point.GetEntries("network.links"))
     {
-        FillIn(entry, "", profiles);
+        FillIn(point, entry, "");
     }
 }
 

@@ -156,7 +156,13 @@ DescribeNetwork()
     };
     // clang-format on
     section.isAskedFor = [](const ScenarioValue&) { return true; };
-    section.related = {"hosts", "crypto", "network.topology", "network.tls", "network.transport"};
+    section.related = {"hosts",
+                       "crypto",
+                       "network.topology",
+                       "network.tls",
+                       "network.transport",
+                       "network.link.profile",
+                       "mqtt.profile"};
     return section;
 }
 

@@ -10,6 +10,7 @@
 #include "ns3/energy-figures.h"
 #include "ns3/link-profile.h"
 #include "ns3/post-quantum-checks.h"
+#include "ns3/profile-warnings.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
@@ -156,6 +157,7 @@ class NetworkSection : public Section
                    point.GetCache<CryptoProfiles>());
         CheckEnergy(point);
         CheckLinks(point);
+        WarnOfServersWithRadio(point);
         CheckPostQuantumTls(point);
         if (point.GetText("network.topology.type") == "sites")
         {

@@ -136,7 +136,7 @@ DescribePlatform()
     section.roles = {
         {"application", {"application*"}, false, {"expire", "revoke", "alter-data",
             "replay-token"}},
-        {"ca", {"ca*"}},
+        {"ca", {"ca[1-9]*"}}, // not camera1
         {"gateway", {"gateway*"}, false, {"expire", "revoke"}},
         {"provider", {"provider*"}, false, {"expire", "revoke"}},
     };

@@ -82,7 +82,7 @@ EnergyMeter::EnergyMeter(std::shared_ptr<const Share> machine, const AccessLinks
     : m_machine(std::move(machine)),
       m_radio(link.energy)
 {
-    if (!m_radio && m_machine->energy.radio)
+    if (!link.hasProfile && m_machine->energy.radio)
     {
         m_radio = &*m_machine->energy.radio;
     }
@@ -160,7 +160,8 @@ EnergyMeters::Make(const std::string& node,
     const auto& kind = found.empty() ? m_kinds.back() : m_kinds[found.front()];
     if (machine == node || !kind.wired)
     {
-        return link.energy ? std::make_shared<EnergyMeter>(kind.machine, link) : kind.wired;
+        const bool isOwn = link.energy || (link.hasProfile && kind.wired);
+        return isOwn ? std::make_shared<EnergyMeter>(kind.machine, link) : kind.wired;
     }
     auto& share = m_shared[machine];
     if (!share)

@@ -7,6 +7,7 @@
 #include "scenario-sweep.h"
 
 #include "ns3/node-group.h"
+#include "ns3/point-warnings.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
@@ -219,6 +220,7 @@ ScenarioSweep::VisitPoints(const ScenarioValue& scenario,
         }
         check(last);
     }
+    PointWarnings::AppendTo(*common, cache);
     return *common;
 }
 

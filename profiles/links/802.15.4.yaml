@@ -1,5 +1,6 @@
 # IEEE 802.15.4 at 2.4 GHz, one hop to a border router. The radio sends 250 kbps; small frames, their
-# acknowledgements and the waits between them leave a third of that. The energy of listening for nothing is left out.
+# acknowledgements and the waits between them leave a third of that. Delay and energy are both those of a radio
+# that always listens, as a router's does. A sleepy end device uses far less, but receives only when it polls.
 #
 # Figures marked "estimated: true" are derived by the rule in their source, not published.
 # [ping]  github.com/RIOT-OS/RIOT, issue 4142: 1,000 empty pings between two SAM R21 boards,
@@ -7,7 +8,7 @@
 # [sheet] nRF52840 Product Specification v1.1, as the documentation of the BlueMicro firmware quotes it:
 #         4.8 mA to send at 0 dBm, 4.6 mA to receive. The voltage is taken as 3 V.
 name: 802.15.4
-description: "IEEE 802.15.4 at 2.4 GHz, one hop; energy of an nRF52840"
+description: "IEEE 802.15.4 at 2.4 GHz, one hop, always listening; energy of an nRF52840"
 link:
   rate:
     value: 85kbps
@@ -23,5 +24,5 @@ link:
     estimated: true
   loss: { value: 0, source: "[ping]: none of 1,000" }
 energy:
-  sent: { value: 1.36uJ, source: "[sheet]: for the 94 us of a byte at this rate", estimated: true }
-  received: { value: 1.3uJ, source: "[sheet]: for the 94 us of a byte at this rate", estimated: true }
+  sent: { value: 56nJ, source: "[sheet]: 0.2 mA more than to receive, for the 94 us of a byte at this rate", estimated: true }
+  awake: { value: 13.8mW, source: "[sheet]: 4.6 mA to receive" }

@@ -9,11 +9,14 @@
 name: nb-iot
 description: "NB-IoT with a good signal; energy of an nRF9160"
 link:
-  rate: { value: 60kbps, source: "RFC 8376, section 2.2.2: peak rate in the uplink" }
-  downRate: { value: 30kbps, source: "RFC 8376, section 2.2.2: peak rate in the downlink" }
+  rate:
+    value: 8kbps
+    source: "[doc]: a message of 400 bytes takes 2.9 s, one of 200 bytes 2.7 s. One run each, so this is rough; the peak rate is 60 kbps (RFC 8376, section 2.2.2)"
+    estimated: true
+  downRate: { value: 30kbps, source: "RFC 8376, section 2.2.2: peak rate in the downlink, which [doc] did not measure" }
   delay:
-    value: 123ms
-    source: "[ping]: half of the mean, less the 34 ms that the two packets take at these rates"
+    value: 85.5ms
+    source: "[ping]: half of the mean, less the 109 ms that the two packets take at these rates"
     estimated: true
   jitter: { value: 93ms, source: "[ping]: the deviation / sqrt(2), for one of two ways", estimated: true }
   loss: { value: 0, source: "[ping]: none of these 16; the link layer repeats what is lost (RFC 8376, section 2.2.2)" }
@@ -26,11 +29,7 @@ link:
     value: 10s
     source: "[doc]: the operator's RRC activity timer, given for LTE-M; over TCP no program asks for an earlier release"
     estimated: true
-energy:
-  sent:
-    value: 130uJ
-    source: "[doc]: a message of 400 bytes takes 0.2 s longer than one of 200 bytes, at 26 mA"
-    estimated: true
+energy: # a byte costs the time that it keeps the radio active
   active: { value: 155mW, source: "[doc]: 31 mA in the mean during request and response" }
   activeTime:
     value: 1070ms

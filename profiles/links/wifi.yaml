@@ -1,5 +1,5 @@
-# Wi-Fi at 2.4 GHz from a small board to a server in the same network. The delay is that of a radio that is awake.
-# A board that saves power gets packets which it does not expect only after a beacon; this is left out.
+# Wi-Fi at 2.4 GHz from a small board to a server in the same network. Delay and energy are both those of a radio
+# that always listens (WIFI_PS_NONE). With power saving it uses far less, but receives only after a beacon.
 #
 # Figures marked "estimated: true" are derived by the rule in their source, not published.
 # [ping]  github.com/me-no-dev/ESPAsyncWebServer, issue 548: ten pings of an ESP32 that does not save power,
@@ -7,7 +7,7 @@
 # [sheet] ESP32 Series Datasheet v5.3, tables 4-2 and 5-4, at 3.3 V: 180 mA to send (802.11n), 95 to 100 mA to receive,
 #         30 mA with the radio off.
 name: wifi
-description: "Wi-Fi at 2.4 GHz; energy of an ESP32"
+description: "Wi-Fi at 2.4 GHz, always listening; energy of an ESP32"
 link:
   rate: { value: 20Mbps, source: "ESP-IDF Programming Guide, Wi-Fi throughput: TCP received by an ESP32, air in lab" }
   delay: { value: 3.4ms, source: "[ping]: half of the mean", estimated: true }
@@ -18,5 +18,4 @@ link:
     estimated: true
 energy:
   sent: { value: 106nJ, source: "[sheet]: 80 mA more than to receive, for the 0.4 us of a byte", estimated: true }
-  active: { value: 231mW, source: "[sheet]: 100 mA to receive, less 30 mA", estimated: true }
-  activeTime: { value: 50ms, source: "ESP-IDF components/esp_wifi/Kconfig: ESP_WIFI_SLP_DEFAULT_MIN_ACTIVE_TIME" }
+  awake: { value: 231mW, source: "[sheet]: 100 mA to receive, less 30 mA", estimated: true }

@@ -56,7 +56,7 @@ def own_link(tmp_path):
 
 def test_keys_beside_a_profile_go_before_it():
     link = network_of(plant({"profile": "nb-iot", "loss": 0.02}))["link"]
-    assert (link["rate"], link["downRate"], link["loss"]) == ("60kbps", "30kbps", 0.02)  # RFC 8376, 2.2.2
+    assert (link["rate"], link["downRate"], link["loss"]) == ("8kbps", "30kbps", 0.02)
     link = network_of(plant({"profile": "nb-iot", "rate": "2kbps"}))["link"]
     assert link["rate"] == "2kbps" and "downRate" not in link
     assert not il.Scenario.of(plant({"profile": "nb-iot", "rate": "2kbps"})).warnings
@@ -116,6 +116,31 @@ def test_nb_iot_has_the_round_trips_of_its_source():
     latency = il.run(plant(awake, links=[{"nodes": "subscriber1", **awake}], duration="10000s", topic="a",
                            payload="26B")).telemetry["latency_s"]
     assert (latency.mean(), latency.std()) == pytest.approx((0.280, 0.131), rel=0.1)
+
+
+def test_nb_iot_takes_the_time_and_the_charge_of_its_source_for_more_bytes():
+    """boaks/zephyr-coaps-client, docu/POWERCONSUMPTION.md: 200 B more take 0.2 s more, at 26 to 31 mA and 5 V."""
+    short, long = (il.run(plant({"profile": "nb-iot", "jitter": "0s"}, duration="600s", interval="60s", payload=size))
+                   for size in ("200B", "400B"))
+    assert mean(long, "telemetry.latency") - mean(short, "telemetry.latency") == pytest.approx(0.2, rel=0.01)
+    more = mean(long, "energy.publisher.reading.radio") - mean(short, "energy.publisher.reading.radio")
+    assert more == pytest.approx(0.2 * 5 * 0.0285, rel=0.1)
+
+
+@FIDELITIES
+@pytest.mark.parametrize("profile, watts", [("wifi", 3.3 * (0.100 - 0.030)), ("802.15.4", 3 * 0.0046)])
+def test_a_radio_that_is_reached_at_once_pays_for_listening(fidelity, profile, watts):
+    """By the currents of the data sheets, an hour takes 832 J and 50 J."""
+    result = il.run(plant(fidelity=fidelity, links=[{"nodes": "subscriber1", "profile": profile}], duration="1h",
+                          interval="1h", payload="20B"))
+    assert mean(result, "telemetry.latency") < 0.02
+    assert mean(result, "energy.subscriber.radio") == pytest.approx(3600 * watts, rel=0.001)
+
+
+def test_a_modem_without_figures_does_not_get_those_of_the_boards_wifi():
+    result = il.run(plant({"profile": "lorawan-backhaul"}, hosts={"publisher": {"profile": "esp32"}}))
+    (row,) = used(result).itertuples()
+    assert math.isnan(row.radio_j) and row.energy_j == pytest.approx(row.idle_j + row.busy_j)
 
 
 @FIDELITIES
@@ -213,9 +238,28 @@ def test_a_wrong_figure_in_a_profile_is_refused_with_its_line(own_link, tmp_path
         il.Scenario.of(plant(hosts={"publisher": {"profile": str(board)}}))
 
 
+@pytest.fixture(scope="module")
+def program():
+    """What writes the page. It keeps its runs."""
+    return load("radio-and-energy")
+
+
 @pytest.mark.long
-def test_the_page_tells_how_far_published_measurements_are_off():
-    program = load("radio-and-energy")
+def test_the_page_tells_how_far_published_measurements_are_off(program):
     ratios = [row.simulated / row.published for row in program.comparisons()]
-    assert ratios == pytest.approx([1.0, 3.2, 0.43, 0.94, 1.4, 0.7, 0.6], rel=0.2)
+    assert ratios == pytest.approx([0.21, 0.87, 0.44, 1.0, 0.94, 1.3, 0.66, 0.53], rel=0.2)
     assert program.page() == program.PAGE.read_text(encoding="utf-8"), "run doc/radio-and-energy.py"
+
+
+@pytest.mark.long
+def test_the_conclusions_of_the_page_hold(program):
+    wifi, mesh, lte_m, nb_iot = (program.reading(profile) for profile in program.PROFILES[:4])
+    assert wifi.radio > 60 * 0.099 > mesh.radio > max(lte_m.radio, nb_iot.radio)  # a minute of an idle ESP32
+    assert nb_iot.latency > 1.07 > nb_iot.latency / 2 and lte_m.latency > 0.63 > lte_m.latency / 2  # wakeTime
+    assert program.reading("nb-iot", "tls").radio < 1.03 * nb_iot.radio
+    seldom = il.Scenario.load(program.SCENARIO).set("traffic.publishers.count", 1).set("traffic.duration", "10min")
+    for interval, cheaper in (("30s", "802.15.4"), ("45s", "nb-iot")):
+        seldom.set("traffic.publishers.interval", interval)
+        joules = {profile: mean(il.run(seldom.at_point({"network.link.profile": profile, "network.transport": "tcp"})),
+                                "energy.publisher.radio") for profile in ("802.15.4", "nb-iot")}
+        assert min(joules, key=joules.get) == cheaper

@@ -1,0 +1,197 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "profile-warnings.h"
+
+#include "ns3/network-section.h"
+#include "ns3/point-warnings.h"
+#include "ns3/scenario-point.h"
+
+#include <algorithm>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+namespace
+{
+
+/// [s] to verify an ECDSA signature with P-256, in profiles/x86-server.yaml.
+constexpr double SERVER_VERIFICATION = 139.37e-6;
+
+/// @return the nodes of some roles; none of a role that the scenario does not have.
+NodeSelection
+SelectRoles(const ScenarioPoint& point, const std::vector<std::string>& names)
+{
+    std::vector<std::string> globs;
+    for (const auto& role : point.GetParts().GetRoles())
+    {
+        if (std::find(names.begin(), names.end(), role.name) != names.end())
+        {
+            globs.insert(globs.end(), role.globs.begin(), role.globs.end());
+        }
+    }
+    return NodeSelection(globs);
+}
+
+/// An entry of `hosts:` whose profile is much slower than a server's.
+struct SlowHost
+{
+    ScenarioFields fields;
+    const CryptoProfile* profile;
+};
+
+/// @return the slow hosts that run nodes of @p roles.
+std::vector<SlowHost>
+FindSlowHosts(ScenarioPoint& point, const std::vector<std::string>& roles)
+{
+    const auto& hosts = point.Get<NetworkSettings>().hosts;
+    auto& profiles = point.GetCache<CryptoProfiles>();
+    CheckHosts(hosts, {}, {}, profiles);
+    const auto selected = SelectRoles(point, roles);
+    const auto& nodes = point.GetNodeNames();
+    std::vector<SlowHost> found;
+    for (const auto& entry : point.GetEntries("hosts"))
+    {
+        const auto& profile = profiles.at(entry.GetText("profile"));
+        const Time verification = profile.GetCost(CryptoOperation::ECDSA_P256_VERIFY, 0, 0.5);
+        const auto runsHere = [&](const std::string& node) {
+            return selected.Matches(node) && FindHost(hosts, node).name == entry.GetLabel();
+        };
+        if (verification.GetSeconds() > 1.5 * SERVER_VERIFICATION &&
+            std::any_of(nodes.begin(), nodes.end(), runsHere))
+        {
+            found.push_back({entry, &profile});
+        }
+    }
+    return found;
+}
+
+/// Warns at the key that names the profile of @p host.
+void
+WarnOfHost(ScenarioPoint& point, const SlowHost& host, const std::string& reason)
+{
+    host.fields.FindWritten("profile") ? PointWarnings::Add(point, host.fields, "profile", reason)
+                                       : PointWarnings::Add(point, point, "crypto.profile", reason);
+}
+
+std::string
+GetProcessor(const std::string& machine)
+{
+    return machine.substr(0, machine.find(','));
+}
+
+/// @return whether `network.link` is a radio. Jitter alone is not: wide-area links have it too.
+bool
+IsGeneralLinkRadio(const ScenarioPoint& point)
+{
+    const auto profile = point.FindText("network.link.profile");
+    return (!profile.empty() && profile != "none") ||
+           (point.Find("network.link.duty") && point.GetNumber("network.link.duty") < 1) ||
+           (point.Find("network.link.sleepAfter") &&
+            !point.GetTime("network.link.sleepAfter").IsZero());
+}
+
+} // namespace
+
+void
+WarnOfCostsOnSlowHosts(ScenarioPoint& point,
+                       const std::vector<std::string>& roles,
+                       const std::string& costs,
+                       const std::string& machine)
+{
+    const auto processor = GetProcessor(machine);
+    for (const auto& host : FindSlowHosts(point, roles))
+    {
+        if (!host.fields.FindWritten("speed") &&
+            GetProcessor(host.profile->GetDescription()) != processor)
+        {
+            auto reason = costs;
+            reason += " hold for the machine on which they were measured (" + processor + "), ";
+            reason += "and are not slower on " + host.profile->GetName() + "; measure them there, ";
+            reason += "or set " + host.fields.GetName("speed");
+            reason += ", which scales them and cryptography (1 accepts them as they are)";
+            WarnOfHost(point, host, reason);
+        }
+    }
+}
+
+void
+WarnOfDisksOnSlowHosts(ScenarioPoint& point, const std::vector<std::string>& roles)
+{
+    for (const auto& host : FindSlowHosts(point, roles))
+    {
+        if (!host.fields.FindWritten("disk"))
+        {
+            WarnOfHost(point,
+                       host,
+                       "the disk has the times of a server's, and is not slower on " +
+                           host.profile->GetName() + "; describe it in " +
+                           host.fields.GetName("disk"));
+        }
+    }
+}
+
+void
+WarnOfServersWithRadio(ScenarioPoint& point)
+{
+    if (!IsGeneralLinkRadio(point))
+    {
+        return;
+    }
+    // Brokers, subscribers and gateways have network.trunk.
+    const auto servers = SelectRoles(point, {"ca", "orderer", "peer", "queue", "store"});
+    NodeIndex chosen;
+    for (const auto& link : point.GetEntries("network.links"))
+    {
+        if (link.Find("profile"))
+        {
+            chosen.Add(link.GetNodes("nodes"));
+        }
+    }
+    std::string names;
+    std::string globs;
+    for (const auto& glob : servers.GetGlobs())
+    {
+        const NodeSelection role({glob});
+        std::vector<std::string> found;
+        bool isWhole = true; // no node of the role has a link of its own
+        for (const auto& node : point.GetNodeNames())
+        {
+            if (role.Matches(node) && chosen.Find(node).empty())
+            {
+                found.push_back(node);
+            }
+            else if (role.Matches(node))
+            {
+                isWhole = false;
+            }
+        }
+        if (found.empty())
+        {
+            continue;
+        }
+        names += (names.empty() ? "" : ", ") + found.front();
+        names += found.size() > 1 ? " and " + std::to_string(found.size() - 1) + " more" : "";
+        for (const auto& own : isWhole ? std::vector{glob} : found)
+        {
+            globs += (globs.empty() ? "\"" : ", \"") + own + "\"";
+        }
+    }
+    if (!names.empty())
+    {
+        PointWarnings::Add(point,
+                           point,
+                           point.FindWritten("network.link.profile") ? "network.link.profile"
+                                                                     : "network.link",
+                           "servers get this radio too (" + names + "); to give them a wire, add " +
+                               "{ nodes: [" + globs + "], profile: none } to network.links");
+    }
+}
+
+} // namespace iotledger
+} // namespace ns3

@@ -1,0 +1,46 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#ifndef PROFILE_WARNINGS_H
+#define PROFILE_WARNINGS_H
+
+#include <string>
+#include <vector>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+class ScenarioPoint;
+
+/**
+ * Warns of each slow host that runs a program whose costs were measured on another machine. A
+ * host's profile scales only cryptography and sockets. It is slow if it verifies an ECDSA signature
+ * in more than 1.5 times the time of x86-server. A host whose `speed` is written gets no warning.
+ *
+ * @param roles of the nodes that run the program
+ * @param costs in words, such as "the costs of mqtt.profile"
+ * @param machine on which they were measured; the processor stands before the first comma
+ * @ingroup iot-ledger
+ */
+void WarnOfCostsOnSlowHosts(ScenarioPoint& point,
+                            const std::vector<std::string>& roles,
+                            const std::string& costs,
+                            const std::string& machine);
+
+/// Warns of each slow host whose nodes of @p roles write to the default disk, which is a server's.
+/// @ingroup iot-ledger
+void WarnOfDisksOnSlowHosts(ScenarioPoint& point, const std::vector<std::string>& roles);
+
+/// Warns of servers that get the radio of `network.link`, because no entry of `network.links`
+/// names a profile for them. @ingroup iot-ledger
+void WarnOfServersWithRadio(ScenarioPoint& point);
+
+} // namespace iotledger
+} // namespace ns3
+
+#endif /* PROFILE_WARNINGS_H */
