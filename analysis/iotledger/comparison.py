@@ -111,7 +111,8 @@ class Comparison:
         else:
             short = (table["statistic"] == "mean") & ((table["a"] < 1) | (table["b"] < 1))
             is_share = _ends_with(table, SHARES) & table["quantity"].isin(table.loc[short, "quantity"])
-            rows = table[_ends_with(table, MAIN) | is_share]
+            is_idle = (table["quantity"] == "balance.lost") & ~((table["a"] > 0) | (table["b"] > 0))
+            rows = table[_ends_with(table, MAIN) & ~is_idle | is_share]
             if rows["ratio"].isna().all():
                 rows = table[table["ratio"].notna() | table.index.isin(rows.index)]
         if statistics:

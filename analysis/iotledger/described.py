@@ -14,9 +14,10 @@ ATTACKS = (  # those that are attacks
 )
 
 TEXTS = (  # columns with what people name or say
-    "Name", "application", "channel", "client", "detail", "end", "event", "exchange", "from", "group", "host", "key",
-    "kind", "message", "node", "operation", "outcome", "protocol", "provider", "publisher", "queue", "range_end",
-    "reason", "receiver", "role", "round", "server", "service", "source", "stream", "target", "to", "topic", "viewer",
+    "Name", "application", "cause", "channel", "client", "detail", "end", "event", "exchange", "from", "group", "host",
+    "key", "kind", "message", "node", "operation", "outcome", "protocol", "provider", "publisher", "queue", "range_end",
+    "reason", "receiver", "role", "round", "server", "service", "source", "stream", "subscriber", "target", "to",
+    "topic", "viewer",
 )
 
 PROFILE_KEYS = (  # keys that name a profile

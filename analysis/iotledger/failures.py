@@ -19,6 +19,7 @@ from typing import Any, Iterator, Mapping, NamedTuple
 
 import pandas as pd
 
+from . import balance
 from .measures import ATTACKED, KINDS
 from .points import Point, yaml_value
 from .report_page import Section, Table, sentence
@@ -132,14 +133,16 @@ def rows_of(tables: Tables, most: int) -> list[list[str]]:
 
     @param most rows, the most frequent first
     """
-    found = []
+    found = list(balance.failures(tables))
     for name, told in WORDS.items():
-        if name not in tables:
+        if name not in tables or name == "telemetry" and "balance" in tables:
             continue
         ends = tables.whole(name).ends
         bad = ends[~ends["is_good"]]
         if name == "operations":
             bad = bad[~bad["outcome"].isin(ATTACKED)]
+        elif name == "publishes":  # the balance lacks them in results of earlier releases, and with a real broker
+            bad = bad[~bad["group"].isin(tables.balance["group"])]
         what = bad["operation"] if name == "operations" else pd.Series(told.nouns, bad.index)
         if name in ("transactions", "publishes"):
             what = what + " of " + bad[KINDS[name].words[0]]

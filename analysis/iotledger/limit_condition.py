@@ -148,7 +148,9 @@ def _known(word: str) -> str:
 def measure(clause: Clause, outcome: Outcome, clauses: Sequence[Clause]) -> float:
     """The worst value of a clause's quantity in a run. @throws ValueError if the scenario has no such quantity"""
     quantity, subject = clause.quantity, clause.subject.lower()
-    flows = [flow for flow in outcome.flows if subject.removesuffix(".publish") in (flow.name.lower(), flow.table)]
+    flows = ([flow for flow in outcome.flows if subject == flow.name.lower()] or
+             [flow for flow in outcome.flows
+              if re.sub(r"\.(publish|message)$", "", subject) in (flow.name.lower(), flow.table)])
     flows = flows if subject else outcome.main
     values: list[float] = []
     if quantity in USED:
@@ -157,7 +159,7 @@ def measure(clause: Clause, outcome: Outcome, clauses: Sequence[Clause]) -> floa
         counts_lost = not any(own.quantity in ("loss", "success") for own in clauses)
         values = [_latency(flow, clause.statistic, counts_lost) for flow in flows]
     elif quantity in ("loss", "success"):
-        values = [float((flow.rows["good"] == (quantity == "success")).mean()) for flow in flows]
+        values = [loss if quantity == "loss" else 1 - loss for loss in outcome.losses(flows, subject)]
     elif quantity == "throughput":
         values = [flow.throughput for flow in flows]
     else:

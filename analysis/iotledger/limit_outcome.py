@@ -13,13 +13,15 @@ from typing import Iterator
 import numpy as np
 import pandas as pd
 
-from . import load, summary
+from . import balance, load, summary
 from .failures import PREPARING
-from .measures import ATTACKED, KINDS
+from .measures import ATTACKED, KINDS, is_pending
 from .tables import Tables
 
-GROUPS = {"operations": "operation", "transactions": "round", "publishes": "group"}  # columns that name flows
+GROUPS = {"operations": "operation", "transactions": "round", "publishes": "group",
+          "deliveries": "group"}  # columns that name flows
 NAMES = {"requests": "request", "streams": "stream"}  # of the other tables' flows, as the summary has them
+ACKS = ".publish"  # after the name of a group whose deliveries are a flow too
 SETTLING = 0.2  # of a flow's time, in which its queues fill
 GROWING = 0.01  # [s/s] by which latency rises if a queue gets 1 % more than it serves
 PERCENTILES = (0.1, 0.5, 0.9)  # in which that is looked for: a queue may hold up all operations, or only some
@@ -83,6 +85,12 @@ class Flow:
         return float(ends.between(begin + shift, end + shift).sum() / (end - begin) / self.share)
 
 
+def _without_pending(rows: pd.DataFrame) -> pd.DataFrame:
+    """Leaves out messages in flight that may yet arrive as fast as others have. Older ones count as unanswered."""
+    end = (rows["sent_s"] + rows["latency_s"].fillna(0.0)).max()
+    return rows[~(is_pending(rows) & (end - rows["sent_s"] <= rows["latency_s"].max()))]
+
+
 class Outcome:
     """The tables of one run, as a search reads them."""
 
@@ -94,7 +102,7 @@ class Outcome:
         self._fatal, self._tail = fatal, tail
         self.flows = list(self._flows())
         if any(flow.name not in PREPARING for flow in self.flows):
-            self.main = [flow for flow in self.flows if flow.name not in PREPARING]
+            self.main = [flow for flow in self.flows if flow.name not in PREPARING and not flow.name.endswith(ACKS)]
         else:
             self.main = self.flows
 
@@ -105,11 +113,28 @@ class Outcome:
                 continue
             if table == "operations":
                 rows = rows[~rows["outcome"].isin(ATTACKED)]
+            elif "cause" in rows:
+                rows = _without_pending(rows)
             rows = rows.assign(begin=rows[kind.begin], good=kind.is_good(rows))
             rows["answered"] = rows["good"] | (rows["committed_s"].notna() if table == "transactions" else False)
             for name, own in rows.groupby(GROUPS[table], sort=False) if table in GROUPS else [(table, rows)]:
+                if table == "publishes" and (self.tables.deliveries["group"] == name).any():
+                    name += ACKS
                 yield Flow(name if table in GROUPS else NAMES.get(table, table), table, own,
                            self.tables.shares.get(table, 1.0))
+
+    def losses(self, flows: list[Flow], subject: str) -> list[float]:
+        """The share that failed of each flow. Of MQTT messages it is the message balance's.
+
+        @param subject of a clause, in lower case; empty: also of the messages of all other groups but attackers
+        """
+        groups = balance.losses(self.tables)
+        found = {group: loss for group, loss in groups.items()
+                 if (group.lower() == subject if subject else group != "attacker")}
+        for flow in flows:
+            group = {"telemetry": "publisher", "deliveries": flow.name, "publishes": flow.name}.get(flow.table, "")
+            found[group or f"{flow.table}.{flow.name}"] = groups.get(group, float((~flow.rows["good"]).mean()))
+        return list(found.values())
 
     @cached_property
     def uses(self) -> list[load.Use]:

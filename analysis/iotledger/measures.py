@@ -16,6 +16,7 @@ import pandas as pd
 from .quantities import Quantity
 
 OK = "ok"  # the outcome of what came to a good end
+IN_FLIGHT = "in-flight"  # that of a message that was still under way at the end
 
 # Operations of key verification, in the order in which tables show them, and the parts of their latency.
 OPERATIONS = ("register", "topic-register", "topic-subscribe", "pubcheck", "datasend", "topic-send")
@@ -69,19 +70,30 @@ def of_operations(rows: pd.DataFrame) -> Iterator[Quantity]:
             yield Quantity(point, f"{name}.success", "1", meant["outcome"] == OK, meant)
 
 
+def is_pending(rows: pd.DataFrame) -> pd.Series:
+    """Whether each is a message that has neither arrived nor failed: it is in flight, and nothing blocks its way."""
+    return (rows["outcome"] == IN_FLIGHT) & (rows["cause"] == "") if "cause" in rows else pd.Series(False, rows.index)
+
+
 def of_ends(rows: pd.DataFrame, name: str, ratio: str) -> Iterator[Quantity]:
     """The latency of what came to a good end, and the share of that. @param name in front of both
     @param ratio what the share is called"""
     for point, own in rows.groupby("point"):
         good = own[own["outcome"] == OK]
         yield Quantity(point, f"{name}.latency", "s", good["latency_s"], good)
-        yield Quantity(point, f"{name}.{ratio}", "1", own["outcome"] == OK, own)
+        yield Quantity(point, f"{name}.{ratio}", "1", (own["outcome"] == OK).astype(float).mask(is_pending(own)), own)
 
 
 def of_publishes(rows: pd.DataFrame) -> Iterator[Quantity]:
     """Latency and success of the messages of each group of devices."""
     for group, own in rows.groupby("group", sort=False):
         yield from of_ends(own, f"{group}.publish", "success")
+
+
+def of_deliveries(rows: pd.DataFrame) -> Iterator[Quantity]:
+    """Publish-to-receive latency and delivery of the messages of each group of publishers."""
+    for group, own in rows.groupby("group"):
+        yield from of_ends(own, f"{group}.message", "delivery")
 
 
 def of_requests(rows: pd.DataFrame) -> Iterator[Quantity]:
@@ -178,14 +190,20 @@ class Kind(NamedTuple):
     whom: str  # column: whom it hit if it ended badly
 
 
+def _message_ended(rows: pd.DataFrame) -> pd.Series:
+    """When each message arrived [s]; one that failed, when it was sent."""
+    return (rows["sent_s"] + rows["latency_s"].fillna(0.0)).mask(is_pending(rows))
+
+
 KINDS = {
     "operations": Kind(
         of_operations, "start_s", lambda rows: rows["end_s"].mask(rows["outcome"].isin(ATTACKED)),
         lambda rows: rows["outcome"].isin(ANSWERED), ("operation", "outcome"), "source"),
     "telemetry": Kind(
-        lambda rows: of_ends(rows, "telemetry", "delivery"), "sent_s",
-        lambda rows: rows["sent_s"] + rows["latency_s"].fillna(0.0),  # what was lost, when it was sent
+        lambda rows: of_ends(rows, "telemetry", "delivery"), "sent_s", _message_ended,
         lambda rows: rows["outcome"] == OK, ("outcome",), "publisher"),
+    "deliveries": Kind(
+        of_deliveries, "sent_s", _message_ended, lambda rows: rows["outcome"] == OK, ("group", "outcome"), "subscriber"),
     "publishes": Kind(
         of_publishes, "start_s", lambda rows: rows["start_s"] + rows["latency_s"].fillna(0.0),
         lambda rows: rows["outcome"] == OK, ("group", "outcome"), "node"),

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 TABLES = ("operations.csv", "telemetry.csv", "requests.csv", "streams.csv", "transactions.csv", "blocks.csv",
           "resources.csv", "events.csv", "caliper.csv", "messages.csv", "publishes.csv", "devices.csv",
-          "conflicts.csv", "handshakes.csv", "load.csv", "guests.csv")
+          "conflicts.csv", "handshakes.csv", "load.csv", "guests.csv", "balance.csv", "deliveries.csv")
 BLOCK = 1 << 20  # bytes that are copied at a time
 UNFINISHED = "unfinished"  # folder in that of a sweep
 AS_PARQUET = {name: name.replace(".csv", ".parquet") for name in TABLES if name != "caliper.csv"}  # if asked for

@@ -11,7 +11,7 @@ from typing import Iterator
 import pandas as pd
 
 from . import figures, report_figures
-from .measures import OK
+from .measures import IN_FLIGHT, OK
 from .report_page import Card, Section, Table
 from .tables import Tables, by_quantity, points_in
 from .text import human, interval, print_table
@@ -40,7 +40,7 @@ class Subject:
     def cards(self, whole: Whole) -> Iterator[Card]:
         """How many there were, and how many came to no good end."""
         ends = whole.ends
-        bad = ends.loc[~ends["is_good"], "count"].sum()
+        bad = ends.loc[~ends["is_good"] & (ends["outcome"] != IN_FLIGHT), "count"].sum()
         yield Card(self.noun, f"{ends['count'].sum():,}")
         yield Card(self.bad, f"{bad:,}", bad > 0)
 
@@ -48,8 +48,9 @@ class Subject:
         """A row for each point: the swept values, how many, the share, and the latency."""
         found, cells = by_quantity(summary), []
         for point in points_in(rows):
-            ratio, latency = found[point, f"{self.name}.{self.ratio}"], found.get((point, f"{self.name}.latency"))
-            cells.append([*tables.values[point], f"{ratio['count']:,}", f"{100 * ratio['mean']:.4g} %",
+            ratio, latency = found.get((point, f"{self.name}.{self.ratio}")), found.get((point, f"{self.name}.latency"))
+            cells.append([*tables.values[point],
+                          *([f"{ratio['count']:,}", f"{100 * ratio['mean']:.4g} %"] if ratio else ["0", ""]),
                           *([interval(latency["mean"], latency["ci95"], "s"),
                              *(human(latency[column], "s") for column in self._latency_head[1:])]
                             if latency else [""] * len(self._latency_head))])

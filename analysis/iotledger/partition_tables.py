@@ -7,9 +7,10 @@ from __future__ import annotations
 
 import contextlib
 import csv
+import io
 import shutil
 from bisect import bisect_left
-from collections import defaultdict
+from collections import Counter, defaultdict
 from pathlib import Path
 from typing import BinaryIO, Callable, Iterator, Sequence
 
@@ -35,6 +36,17 @@ def _sort_by_time(columns: list[str], sources: Sequence[BinaryIO], target: Binar
     place = columns.index("time_s")
     lines = [line for source in sources for line in source]
     target.writelines(sorted(lines, key=lambda line: float(line.split(b",", place + 1)[place])))
+
+
+def _add_counts(_columns: list[str], sources: Sequence[BinaryIO], target: BinaryIO) -> None:
+    """balance.csv has one row for the same texts, with a count as its last column."""
+    counts: Counter[tuple[str, ...]] = Counter()
+    for source in sources:
+        for *texts, count in csv.reader(map(bytes.decode, source)):
+            counts[tuple(texts)] += int(count)
+    text = io.StringIO()
+    csv.writer(text, lineterminator="\n").writerows([*texts, count] for texts, count in sorted(counts.items()))
+    target.write(text.getvalue().encode())
 
 
 def _keep_fullest(columns: list[str], sources: Sequence[BinaryIO], target: BinaryIO) -> None:
@@ -66,4 +78,5 @@ def _fullest(rows: Sequence[Row]) -> Iterator[Row]:
 
 
 _JOINS: dict[str, Callable[[list[str], Sequence[BinaryIO], BinaryIO], None]] = {
-    "events.csv": _sort_by_time, "resources.csv": _sort_by_time, "load.csv": _keep_fullest}
+    "events.csv": _sort_by_time, "resources.csv": _sort_by_time, "load.csv": _keep_fullest,
+    "balance.csv": _add_counts}

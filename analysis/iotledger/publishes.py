@@ -20,7 +20,7 @@ NOTE = ("From the call until the broker's acknowledgement; with QoS 0, until the
 
 
 def _subject(group: str) -> Subject:
-    return Subject(f"{group}.publish", "published messages", "success", "went through", "refused or lost")
+    return Subject(f"{group}.publish", "published messages", "success", "accepted", "refused or lost")
 
 
 def _groups(tables: Tables) -> list[tuple[str, Subject, pd.DataFrame]]:

@@ -10,9 +10,9 @@ from typing import Any, Callable, Collection, Iterator, Sequence
 
 import pandas as pd
 
-from . import (attacks, blocks, conflicts, course, devices, energy, events, failover, failures, guests, handshakes,
-               load, operations, outages, publishes, reconnects, report_page, requests, resources, rounds, sequence,
-               slowest, streams, summary, telemetry, transactions)
+from . import (attacks, balance, blocks, conflicts, course, deliveries, devices, energy, events, failover, failures,
+               guests, handshakes, load, operations, outages, publishes, reconnects, report_page, requests, resources,
+               rounds, sequence, slowest, streams, summary, telemetry, transactions)
 from .figures import spoken
 from .points import Point, yaml_value
 from .report_page import Card, Section
@@ -42,6 +42,7 @@ SECTIONS = (
     )),
     ("Devices", (
         ("devices", devices.show),
+        ("deliveries", deliveries.show),
         ("publishes", publishes.show),
         ("publishes", course.show_publishes),
         ("events", events.show_log),
@@ -66,6 +67,7 @@ SECTIONS = (
     ("The whole run", (
         ("guests", guests.show),
         ("events", reconnects.show),
+        ("balance", balance.show),
         ("summary", failures.show),
         ("handshakes", handshakes.show),
         ("load", load.show),
@@ -78,15 +80,17 @@ SECTIONS = (
 # Numbers at the top of the page, and what latency.png and parts.png draw.
 CARDS = (("operations", operations.cards), ("telemetry", telemetry.cards), ("publishes", publishes.cards),
          ("requests", requests.cards), ("streams", streams.cards),
-         ("transactions", transactions.cards))
+         ("transactions", transactions.cards), ("balance", balance.cards))
 LATENCIES = (("operations", operations.latencies), ("telemetry", telemetry.latencies),
              ("requests", requests.latencies), ("streams", streams.latencies),
-             ("transactions", transactions.latencies), ("publishes", publishes.latencies))
+             ("transactions", transactions.latencies), ("deliveries", deliveries.latencies),
+             ("publishes", publishes.latencies))
 PRINTED = (  # in the terminal
     ("operations", operations.print_summary),
     ("telemetry", telemetry.print_summary),
     ("telemetry", outages.print_outages),
     ("events", reconnects.print_reconnects),
+    ("deliveries", deliveries.print_summary),
     ("publishes", publishes.print_summary),
     ("devices", devices.print_summary),
     ("requests", requests.print_summary),
@@ -100,6 +104,7 @@ PRINTED = (  # in the terminal
     ("guests", guests.print_summary),
     ("resources", energy.print_summary),
     ("load", load.print_full),
+    ("balance", balance.print_summary),
 )
 
 
@@ -119,7 +124,7 @@ def build(out: Path, points: Sequence[Point], repetitions: int, scenario_yaml: s
     drawn = {table: latencies(tables) for table, latencies in LATENCIES if table in tables}
     plots.draw(numbers, tables.keys, {name: values for found in drawn.values()
                                       for name, values in found.items()},
-               " and ".join(failures.WORDS[table].nouns for table in drawn), out)
+               " and ".join(failures.WORDS[table].nouns for table in drawn if table in failures.WORDS), out)
     report_page.write(out, state=state, **page(tables, numbers, repetitions, scenario_yaml))
     return tables
 

@@ -58,10 +58,28 @@ class Result:
     def telemetry(self) -> pandas.DataFrame:
         """One row for each published message and each node that subscribes to its topic.
 
-        `outcome` is ok or lost; `received_s` and `latency_s` [s] of what was lost are not numbers.
+        `outcome` is ok, lost or in-flight, and `cause` says why a message has not arrived. `received_s` and
+        `latency_s` [s] are not numbers then.
         `to_broker_s`, `in_broker_s` and `to_subscriber_s` [s] add up to the latency.
         """
         return self._table("telemetry")
+
+    @cached_property
+    def balance(self) -> pandas.DataFrame:
+        """What became of all MQTT messages: a `count` for each `group` of publishers, `subscriber` and `outcome`.
+
+        `outcome` is ok, lost, in-flight (at the end of the run) or no-subscriber. `cause` says why messages were lost
+        or what blocks their way, and `node` on which client's connection.
+        """
+        return self._table("balance")
+
+    @cached_property
+    def deliveries(self) -> pandas.DataFrame:
+        """One row for each message and subscriber, if the publisher or the subscriber is a programmed device.
+
+        `latency_s` [s] runs from publish, at `sent_s`, to receipt. `outcome` and `cause` are as in `balance`.
+        """
+        return self._table("deliveries")
 
     @cached_property
     def publishes(self) -> pandas.DataFrame:
@@ -110,7 +128,8 @@ class Result:
 
         `node` is the broker, and `kind` is full or resumed. `latency_s` runs from `start_s`, when the `client` began
         to connect, until the broker had accepted it. `rx_bytes` and `tx_bytes` are the TLS records that the broker
-        received and sent.
+        received and sent. `attempts` counts how often the client began to connect since its previous row. A client
+        that tried in vain until the end has a last row of the kind failed, without latency and bytes.
         """
         return self._table("handshakes")
 

@@ -17,7 +17,13 @@ Rows of key verification are `<operation>.<quantity>`, as `pubcheck.latency`:
 Rows of telemetry, over its messages, each once for each subscriber:
 
 - telemetry.latency [s] of those that arrived, from publish to receipt;
-- telemetry.delivery [1], 1 for a message that arrived, else 0.
+- telemetry.delivery [1], 1 for a message that arrived, 0 for one that failed.
+
+Rows of the message balance (doc/balance.rst), over all MQTT messages, one value for each run:
+
+- balance.delivered, balance.lost, balance.in-flight and balance.no-subscriber [1], each message once for
+  each subscriber, and the lost ones by cause, as balance.lost.dropped-by-the-broker;
+- balance.<group>.loss [1], the share of the messages of a group of publishers that failed.
 
 Rows of outages, in which a node of telemetry had crashed or its link was down, from events.csv:
 
@@ -31,17 +37,22 @@ Rows of reconnects, over the clients that lost a broker by its crash or its link
 - reconnect.wait [s], from the end of the outage until a client had its CONNACK, if it had in the run;
 - reconnect.success [1], 1 for such a client, else 0;
 - reconnect.clients [1] and reconnect.last [s], one value for each outage; the last one only if all were served;
-- reconnect.dropped [1], segments that full listen backlogs dropped, one value for each run.
+- reconnect.dropped [1], segments that full listen backlogs dropped, one value for each run;
+- if the clients have several roles, the first four also for each, as reconnect.publisher.wait.
 
-Rows of the TLS handshakes that brokers completed, with `results.handshakes: true`:
+Rows of TLS handshakes, with `results.handshakes: true`. They are of the devices, without the subscribers of
+telemetry, bridges and attackers. Each role has them too, as handshake.subscriber.first:
 
 - handshake.first [s], from when a client began to connect until the broker had accepted it, for the first
   time, and handshake.again [s], the same of all later times;
 - handshake.bytes [B], the TLS records of both ends, with session tickets;
-- handshake.resumed [1], 1 for a handshake that resumed a session, else 0.
+- handshake.resumed [1], 1 for a handshake that resumed a session, else 0;
+- handshake.success [1], 1 for a handshake, 0 for a client that tried in vain until the end;
+- handshake.failed [1], attempts to connect that led to no handshake, one value for each run.
 
 Rows of devices that users programmed, for each group of them:
 
+- <group>.message.latency [s], from publish to receipt, and <group>.message.delivery [1], as of telemetry;
 - <group>.publish.latency [s] of the messages with outcome ok, until the broker's acknowledgement;
 - <group>.publish.success [1], 1 for such a message, else 0, over those that were not unfinished;
 - <group>.<column> for each column of numbers in devices.csv, over its finite values. The endings _s and
@@ -134,8 +145,8 @@ from typing import IO, Any, Iterator
 import numpy as np
 import pandas as pd
 
-from . import (blocks, devices, energy, failover, handshakes, operations, outages, publishes, reconnects, requests,
-               resources, streams, telemetry, transactions)
+from . import (balance, blocks, deliveries, devices, energy, failover, handshakes, operations, outages, publishes,
+               reconnects, requests, resources, streams, telemetry, transactions)
 from .idle_samples import SAMPLES, Repeated
 from .interrupts import undisguised
 from .points import cells
@@ -151,6 +162,7 @@ QUANTITIES = (
     ("telemetry", outages.quantities),
     ("events", reconnects.quantities),
     ("handshakes", handshakes.quantities),
+    ("deliveries", deliveries.quantities),
     ("publishes", publishes.quantities),
     ("requests", requests.quantities),
     ("streams", streams.quantities),
@@ -159,6 +171,7 @@ QUANTITIES = (
     ("blocks", failover.quantities),
     ("resources", resources.quantities),
     ("resources", energy.quantities),
+    ("balance", balance.quantities),
 )
 
 

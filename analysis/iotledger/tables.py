@@ -29,9 +29,9 @@ LOAD_BEGAN = "load-began"  # the event from which a ledger's faults count
 UNFINISHED = "unfinished"  # the outcome of a device's message that was still under way at the end
 WITHOUT_SWEEP = (Point(1, {}, "0001", ""),)
 # Tables whose rows tell something each by itself, and how many are looked at: these take about 1 GB of memory.
-SAMPLED = ("operations", "telemetry", "requests", "transactions", "resources", "publishes", "devices")
+SAMPLED = ("operations", "telemetry", "requests", "transactions", "resources", "publishes", "devices", "deliveries")
 # Tables whose numbers are all times. Up to 15 digits, which are 11 days, pandas' faster way reads these exactly too.
-OF_TIMES = ("telemetry",)
+OF_TIMES = ("telemetry", "deliveries")
 MOST_ROWS = 1_000_000
 CHUNK = 250_000  # rows that are read at a time
 
@@ -130,7 +130,18 @@ class Tables:
     @cached_property
     def telemetry(self) -> pd.DataFrame:
         """Published messages, a row for each subscriber."""
-        return self._read("telemetry", ["outcome", "publisher"], ["sent_s", "latency_s", "to_broker_s", "in_broker_s"])
+        return self._read("telemetry", ["outcome", "publisher", "cause"],
+                          ["sent_s", "latency_s", "to_broker_s", "in_broker_s"])
+
+    @cached_property
+    def deliveries(self) -> pd.DataFrame:
+        """Messages from and to programmed devices, a row for each subscriber."""
+        return self._read("deliveries", ["group", "subscriber", "outcome", "cause"], ["sent_s", "latency_s"])
+
+    @cached_property
+    def balance(self) -> pd.DataFrame:
+        """How many MQTT messages had which outcome."""
+        return self._read("balance", ["group", "subscriber", "outcome", "cause", "node"], ["count"])
 
     @cached_property
     def publishes(self) -> pd.DataFrame:
@@ -171,8 +182,8 @@ class Tables:
 
     @cached_property
     def handshakes(self) -> pd.DataFrame:
-        """TLS handshakes that brokers completed."""
-        return self._read("handshakes", ["kind", "client"], ["latency_s", "rx_bytes", "tx_bytes"])
+        """TLS handshakes that brokers completed, and clients that tried in vain."""
+        return self._read("handshakes", ["kind", "client"], ["latency_s", "rx_bytes", "tx_bytes", "attempts"])
 
     @cached_property
     def guests(self) -> pd.DataFrame:
@@ -335,6 +346,11 @@ class Tables:
 def _below(share: float, parts: Iterable[tuple[pd.DataFrame, pd.Series]]) -> list[tuple[pd.DataFrame, pd.Series]]:
     """The rows, and their lots, that were drawn."""
     return [(rows[lots < share], lots[lots < share]) for rows, lots in parts]
+
+
+def roles_of(nodes: pd.Series) -> pd.Series:
+    """The role of each node, as `publisher` of `publisher7`; empty for a name without a number."""
+    return nodes.astype(str).str.extract(r"^(\D*)\d", expand=False).fillna("")
 
 
 def by_quantity(summary: pd.DataFrame) -> dict[tuple[int, str], dict[str, Any]]:

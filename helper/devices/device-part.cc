@@ -9,6 +9,7 @@
 #include "ns3/boolean.h"
 #include "ns3/counted.h"
 #include "ns3/key-verification-part.h"
+#include "ns3/message-tracker.h"
 #include "ns3/mqtt-part.h"
 #include "ns3/random-variable-stream.h"
 #include "ns3/scenario-point.h"
@@ -26,17 +27,16 @@ namespace
 
 const PartMaker DEVICE_PART("devices", [](Simulation& simulation) {
     auto* keys = simulation.Find<KeyVerificationPart>();
-    simulation.Add<DevicePart>(simulation.Find<MqttPart>()->GetMqtt(),
+    simulation.Add<DevicePart>(*simulation.Find<MqttPart>(),
                                keys ? &keys->GetEndpoints() : nullptr);
 });
 
 } // namespace
 
-DevicePart::DevicePart(SharedNetwork& network,
-                       std::shared_ptr<MqttNetwork> mqtt,
-                       SecuredEndpoints* keys)
+DevicePart::DevicePart(SharedNetwork& network, const MqttPart& mqtt, SecuredEndpoints* keys)
     : m_network(network),
-      m_mqtt(std::move(mqtt)),
+      m_mqttPart(mqtt),
+      m_mqtt(mqtt.GetMqtt()),
       m_keys(keys),
       m_recorder(network.run)
 {
@@ -165,6 +165,10 @@ DevicePart::InstallDevice(Device& device, int64_t stream)
     const auto& group = *device.group;
     const auto client = m_mqtt->AddClient(environment, name);
     client->SetStartTime(device.delay);
+    if (auto* tracker = m_mqttPart.GetTracker())
+    {
+        tracker->SetTimed(*client);
+    }
     if (group.hasLastingSession)
     {
         client->SetAttribute("CleanStart", BooleanValue(false));

@@ -22,6 +22,7 @@ namespace ns3
 namespace iotledger
 {
 
+class MqttPart;
 class SecuredEndpoints;
 struct SharedNetwork;
 
@@ -46,7 +47,7 @@ class DevicePart : public SimulationPart
 
     /// @param network must outlive this @param mqtt has the broker
     /// @param keys by which devices verify keys; null: the scenario has no key verification
-    DevicePart(SharedNetwork& network, std::shared_ptr<MqttNetwork> mqtt, SecuredEndpoints* keys);
+    DevicePart(SharedNetwork& network, const MqttPart& mqtt, SecuredEndpoints* keys);
 
     void AddNodes() override;
     void Install(int64_t stream) override;
@@ -70,6 +71,7 @@ class DevicePart : public SimulationPart
     void End();
 
     SharedNetwork& m_network;
+    const MqttPart& m_mqttPart;
     std::shared_ptr<MqttNetwork> m_mqtt;
     SecuredEndpoints* m_keys;
     std::vector<Device> m_devices;

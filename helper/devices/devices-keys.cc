@@ -115,8 +115,10 @@ DescribeDevices()
             "identity of the next organisation in turn."),
     };
     // clang-format on
-    section.tables = {{"devices", {"node", "group"}},
-                      {"publishes", {"node", "group", "topic", "outcome"}}};
+    section.tables = {
+        {"devices", {"node", "group"}},
+        {"publishes", {"node", "group", "topic", "outcome"}},
+        {"deliveries", {"publisher", "group", "subscriber", "topic", "outcome", "cause"}}};
     section.brings = {"mqtt"};
     section.related = {"devices"};
     section.findRoles = FindDeviceRoles;

@@ -75,14 +75,16 @@ DescribeMqtt()
         Attribute("network.tls.lastingTicketKey", "TlsTransport", "LastingTicketKey")
             .OnlyWith({tls}).OnlyWith({{"network.tls.resumption", "true"}}),
         Own("results.handshakes", Form::FLAG, "false",
-            "Whether handshakes.csv gets a row for each TLS handshake that a broker completes.")
+            "Whether handshakes.csv gets a row for each TLS handshake that a broker completes, and "
+            "for each client that tried in vain until the end.")
             .OnlyWith({tls}).NotSwept(),
     };
     section.roles = {
         {"broker", {"broker*"}, false, {}, "([1-9][0-9]*)?"},
     };
     // clang-format on
-    section.tables = {{"handshakes", {"node", "client", "kind"}}};
+    section.tables = {{"handshakes", {"node", "client", "kind"}},
+                      {"balance", {"group", "subscriber", "outcome", "cause", "node"}}};
     section.isAskedFor = [](const ScenarioValue&) {
         return false;
     }; // sections with clients bring it

@@ -109,6 +109,12 @@ MqttNetwork::SetFilter(NodeFilter isHere)
     m_isHere = std::move(isHere);
 }
 
+void
+MqttNetwork::SetClientWatcher(ClientWatcher watcher)
+{
+    m_watcher = std::move(watcher);
+}
+
 MqttNetwork::Environment
 MqttNetwork::Place(const std::string& name, HostHelper& hosts, Ptr<Transport> transport)
 {
@@ -201,6 +207,10 @@ MqttNetwork::AddClient(const Environment& environment, const std::string& client
     auto client = m_modelClient ? CopyObject(m_modelClient) : m_clientFactory.Create<MqttClient>();
     SetUp(client, environment, clientId);
     client->AssignJitterStream(m_jitterStreams + environment.node->GetId());
+    if (m_watcher)
+    {
+        m_watcher(*client, environment);
+    }
     environment.node->AddApplication(client);
     return client;
 }

@@ -102,6 +102,11 @@ class MqttNetwork
     /// Has only some of the nodes that are placed from now on get machines and programs.
     void SetFilter(NodeFilter isHere);
 
+    using ClientWatcher = std::function<void(MqttClient& client, const Environment& environment)>;
+
+    /// Shows @p watcher each client that AddClient makes from now on.
+    void SetClientWatcher(ClientWatcher watcher);
+
     /// Makes a node, named @p name in ns3::Names.
     Environment Place(const std::string& name, HostHelper& hosts, Ptr<Transport> transport);
 
@@ -154,6 +159,7 @@ class MqttNetwork
     std::vector<Broker> m_brokers;
     uint32_t m_clients{0}; //!< how many there are so far
     std::function<uint64_t()> m_extensionMemory;
+    ClientWatcher m_watcher; //!< may be null
 };
 
 } // namespace iotledger

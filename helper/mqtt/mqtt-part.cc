@@ -8,13 +8,17 @@
 
 #include "ns3/broker-events.h"
 #include "ns3/handshake-recorder.h"
+#include "ns3/message-tracker.h"
 #include "ns3/mqtt-broker-profile.h"
 #include "ns3/mqtt-network.h"
+#include "ns3/network-section.h"
 #include "ns3/partition.h"
 #include "ns3/scenario-point.h"
 #include "ns3/simulation.h"
 #include "ns3/string.h"
 #include "ns3/uinteger.h"
+
+#include <algorithm>
 
 namespace ns3
 {
@@ -32,7 +36,9 @@ constexpr int64_t PARTITION_STREAMS = 1LL << 20; //!< of these, for the bridges 
 
 MqttPart::MqttPart(SharedNetwork& network)
     : m_network(network),
-      m_mqtt(std::make_shared<MqttNetwork>())
+      m_mqtt(std::make_shared<MqttNetwork>()),
+      m_balance(std::make_shared<MessageBalance>()),
+      m_outages(std::make_shared<NodeOutages>())
 {
     const auto& scenario = network.scenario;
     m_mqtt->GetCryptoFactory().Set("Execution", StringValue(scenario.GetText("crypto.execution")));
@@ -64,10 +70,30 @@ MqttPart::MqttPart(SharedNetwork& network)
     }
 }
 
+MqttPart::~MqttPart() = default;
+
 std::shared_ptr<MqttNetwork>
 MqttPart::GetMqtt() const
 {
     return m_mqtt;
+}
+
+MessageBalance&
+MqttPart::GetBalance() const
+{
+    return *m_balance;
+}
+
+const NodeOutages&
+MqttPart::GetOutages() const
+{
+    return *m_outages;
+}
+
+MessageTracker*
+MqttPart::GetTracker() const
+{
+    return PeekPointer(m_tracker);
 }
 
 void
@@ -88,6 +114,14 @@ MqttPart::Install(int64_t stream)
     m_mqtt->FixClientFactory();
     m_mqtt->SetJitterStreams(stream + BROKER_STREAMS);
     m_mqtt->InstallBroker(m_network.topology);
+    m_outages->Watch(m_network.faults);
+    if (NeedsTracker())
+    {
+        m_tracker = Create<MessageTracker>(m_network.run, *m_mqtt, *m_outages);
+        m_mqtt->SetClientWatcher([this](auto& client, const auto& environment) {
+            m_tracker->Watch(client, environment);
+        });
+    }
     const auto& profile = m_network.scenario.GetText("mqtt.profile");
     if (profile != "none")
     {
@@ -127,11 +161,24 @@ MqttPart::Finish()
     {
         events->Finish();
     }
+    if (m_tracker)
+    {
+        m_tracker->Finish(*m_balance);
+    }
+    if (m_handshakes)
+    {
+        m_handshakes->Finish();
+    }
 }
 
 void
 MqttPart::Write(const std::string& folder) const
 {
+    m_balance->MakeTable(m_network.run).Write(folder + "/balance.csv");
+    if (m_tracker && m_network.scenario.Has("devices"))
+    {
+        m_tracker->GetDeliveries().Write(folder + "/deliveries.csv");
+    }
     if (m_handshakes)
     {
         m_handshakes->GetTable().Write(folder + "/handshakes.csv");
@@ -151,6 +198,10 @@ MqttPart::Describe(RunStatistics& statistics) const
 void
 MqttPart::Dispose()
 {
+    if (m_tracker)
+    {
+        m_tracker->Stop();
+    }
     for (const auto& broker : m_mqtt->GetBrokers())
     {
         if (broker.backlog)
@@ -162,6 +213,22 @@ MqttPart::Dispose()
     {
         tls->Dispose();
     }
+}
+
+bool
+MqttPart::NeedsTracker() const
+{
+    const auto& scenario = m_network.scenario;
+    if (scenario.Has("serve") && scenario.GetFlag("serve.realBroker"))
+    {
+        return false;
+    }
+    const auto& sections = scenario.GetParts().GetAll();
+    const auto isOther = [&scenario](const auto* section) {
+        return !section->canBeCut && scenario.FindWritten(section->name);
+    };
+    return !scenario.Has("traffic") || std::any_of(sections.begin(), sections.end(), isOther) ||
+           !m_network.faults.IsEmpty() || HasFidelity(scenario, "packet");
 }
 
 void

@@ -8,6 +8,7 @@
 #define MQTT_PART_H
 
 #include "ns3/ptr.h"
+#include "ns3/ptr.h"
 #include "ns3/simulation-part.h"
 
 #include <memory>
@@ -20,22 +21,34 @@ namespace iotledger
 
 class BrokerEvents;
 class HandshakeRecorder;
+class MessageBalance;
+class MessageTracker;
 class MqttBrokerProfile;
 class MqttNetwork;
+class NodeOutages;
 struct SharedNetwork;
 
 /**
  * @ingroup iot-ledger
  * @brief The brokers that the scenario's `mqtt:` describes, for the parts whose nodes speak MQTT.
  *
- * Those parts place their clients by GetMqtt. The run does not wait for the brokers.
+ * Those parts place their clients by GetMqtt. The run does not wait for the brokers. The part
+ * writes balance.csv and deliveries.csv.
  */
 class MqttPart : public SimulationPart
 {
   public:
     explicit MqttPart(SharedNetwork& network); //!< @param network must outlive this
+    ~MqttPart() override;
 
     std::shared_ptr<MqttNetwork> GetMqtt() const;
+    MessageBalance& GetBalance() const;
+    const NodeOutages& GetOutages() const;
+
+    /// @return what follows all messages, from Install on. Null if the broker is a real one, or if
+    /// there is only telemetry at message level without faults: that has to be fastest and may run
+    /// on several cores, and its payloads identify its messages.
+    MessageTracker* GetTracker() const;
 
     void AddNodes() override;
     void Install(int64_t stream) override;
@@ -47,12 +60,16 @@ class MqttPart : public SimulationPart
   private:
     void Watch(std::size_t number); //!< of the broker, from 0
     void RecordHandshakes();
+    bool NeedsTracker() const;
 
     SharedNetwork& m_network;
     std::shared_ptr<MqttNetwork> m_mqtt;
     std::shared_ptr<const MqttBrokerProfile> m_profile;  //!< null: attributes say what it costs
     std::vector<std::shared_ptr<BrokerEvents>> m_events; //!< of the brokers
     std::shared_ptr<HandshakeRecorder> m_handshakes;     //!< null: nobody asks for them
+    std::shared_ptr<MessageBalance> m_balance;
+    std::shared_ptr<NodeOutages> m_outages;
+    Ptr<MessageTracker> m_tracker;
 };
 
 } // namespace iotledger

@@ -17,7 +17,15 @@ namespace iotledger
 
 HandshakeRecorder::HandshakeRecorder(uint64_t run)
     : m_run(run),
-      m_table({"run", "node", "client", "kind", "start_s", "latency_s", "rx_bytes", "tx_bytes"})
+      m_table({"run",
+               "node",
+               "client",
+               "kind",
+               "start_s",
+               "latency_s",
+               "rx_bytes",
+               "tx_bytes",
+               "attempts"})
 {
 }
 
@@ -25,7 +33,8 @@ void
 HandshakeRecorder::Watch(TlsTransport& transport, const std::string& name, const Address& address)
 {
     const auto started = [this, name, address](const Address&) {
-        m_attempts[address] = {name, Simulator::Now()};
+        Attempt& attempt = m_attempts[address];
+        attempt = {name, Simulator::Now(), attempt.count + 1};
     };
     const auto completed = [this, name](const Address& peer, const TlsHandshakeSummary& summary) {
         Record(name, peer, summary);
@@ -34,6 +43,19 @@ HandshakeRecorder::Watch(TlsTransport& transport, const std::string& name, const
     transport.TraceConnectWithoutContext(
         "HandshakeCompleted",
         MakeSink<const Address&, const TlsHandshakeSummary&>(completed));
+}
+
+void
+HandshakeRecorder::Finish()
+{
+    for (auto& [address, attempt] : m_attempts)
+    {
+        if (attempt.count > 0)
+        {
+            m_table.Cell(m_run).Cell("").Cell(attempt.node).Cell("failed").Cell(attempt.start);
+            m_table.Cell("").Cell("").Cell("").Cell(std::exchange(attempt.count, 0)).EndRow();
+        }
+    }
 }
 
 const CsvTable&
@@ -51,10 +73,10 @@ HandshakeRecorder::Record(const std::string& server,
     {
         return;
     }
-    const auto& [client, start] = m_attempts[InetSocketAddress::ConvertFrom(peer).GetIpv4()];
+    auto& [client, start, count] = m_attempts[InetSocketAddress::ConvertFrom(peer).GetIpv4()];
     m_table.Cell(m_run).Cell(server).Cell(client).Cell(summary.isResumed ? "resumed" : "full");
     m_table.Cell(start).Cell(Simulator::Now() - start);
-    m_table.Cell(summary.received).Cell(summary.sent).EndRow();
+    m_table.Cell(summary.received).Cell(summary.sent).Cell(std::exchange(count, 0)).EndRow();
 }
 
 } // namespace iotledger

@@ -26,6 +26,9 @@ namespace iotledger
  * The time runs from when the client's node last began to connect until the server has checked the
  * client's Finished, so it includes TCP's handshake. The bytes are those of the TLS records, with
  * the session tickets, and without what TCP adds or sends again.
+ *
+ * `attempts` counts how often the client began to connect since its previous row. A client whose
+ * attempts led to no handshake by the end of the run has a last row of the kind `failed`.
  */
 class HandshakeRecorder
 {
@@ -36,6 +39,7 @@ class HandshakeRecorder
     /// @param address of its node, without a port
     void Watch(TlsTransport& transport, const std::string& name, const Address& address);
 
+    void Finish(); //!< adds the rows of the kind `failed`
     const CsvTable& GetTable() const;
 
   private:
@@ -44,6 +48,7 @@ class HandshakeRecorder
     {
         std::string node;
         Time start;
+        uint32_t count{0}; //!< of attempts since the node's last row
     };
 
     void Record(const std::string& server, const Address& peer, const TlsHandshakeSummary& summary);

@@ -13,6 +13,7 @@
 #include "ns3/trace-handlers.h"
 
 #include <algorithm>
+#include <tuple>
 
 namespace ns3
 {
@@ -49,8 +50,12 @@ TelemetryRecorder::WatchBrokers(const MqttNetwork& mqtt)
                  HandleArrived(client, publish, arrived);
              })},
         {"Delivered",
-         MakeSink<Client, Publish, uint32_t>(
-             [this](Client client, Publish publish, uint32_t) { HandleLeft(client, publish); })},
+         MakeSink<Client, Publish, uint32_t>([this](Client client, Publish publish, uint32_t) {
+             HandleLeft(client, publish, Sighting::LEFT);
+         })},
+        {"Dropped", MakeSink<Client, Publish>([this](Client client, Publish publish) {
+             HandleLeft(client, publish, Sighting::DROPPED);
+         })},
     });
     for (const auto& broker : mqtt.GetBrokers())
     {
@@ -149,18 +154,25 @@ TelemetryRecorder::GiveUpPublisher(uint32_t publisher)
 void
 TelemetryRecorder::HandlePublished(TelemetryId id)
 {
-    HandleMissed(id);
-    m_awaited += m_senders[id.publisher].awaited;
-}
-
-void
-TelemetryRecorder::HandleMissed(TelemetryId id)
-{
     auto& sender = m_senders[id.publisher];
     sender.sent.push_back(Simulator::Now());
     const Time notYet(-1);
     sender.received.resize(sender.received.size() + sender.receivers.size(), notYet);
     sender.passages.resize(sender.received.size(), {notYet, notYet});
+    m_awaited += sender.awaited;
+}
+
+void
+TelemetryRecorder::HandleMissed(TelemetryId id)
+{
+    HandlePublished(id);
+    const auto& sender = m_senders[id.publisher];
+    m_awaited -= sender.awaited;
+    const Loss loss{{MessageFate::LOST, LossCause::PUBLISHER_DOWN}, GetName(sender.name)};
+    for (const std::size_t receiver : sender.receivers)
+    {
+        GetLoss(id.publisher, sender.FindRow(id.message, receiver).value()) = loss;
+    }
 }
 
 void
@@ -177,17 +189,16 @@ TelemetryRecorder::HandleArrived(const std::string& client,
 }
 
 void
-TelemetryRecorder::HandleLeft(const std::string& client, const MqttPublish& publish)
+TelemetryRecorder::HandleLeft(const std::string& client,
+                              const MqttPublish& publish,
+                              Sighting::Place place)
 {
     const auto node = m_nodes.find(client);
     const auto id = TelemetryId::FromPayload(publish.payload);
     if (node != m_nodes.end() && id && id->publisher < m_senders.size() &&
         m_senders[id->publisher].topic == publish.topic)
     {
-        Add({Sighting::LEFT,
-             *id,
-             static_cast<uint32_t>(node->second),
-             Simulator::Now().GetTimeStep()});
+        Add({place, *id, static_cast<uint32_t>(node->second), Simulator::Now().GetTimeStep()});
     }
 }
 
@@ -242,6 +253,11 @@ TelemetryRecorder::Take(const Sighting& sighting, std::size_t receiver)
     {
         left = isAwaited || time < received ? std::max(left, time) : left;
     }
+    else if (sighting.place == Sighting::DROPPED)
+    {
+        GetLoss(sighting.id.publisher, *row) = {{MessageFate::LOST, LossCause::DROPPED},
+                                                GetName(m_receivers[sighting.receiver].name)};
+    }
     else
     {
         received = isAwaited ? time : std::min(received, time);
@@ -260,6 +276,117 @@ TelemetryRecorder::Sender::FindRow(uint32_t message, std::size_t receiver) const
         return std::nullopt;
     }
     return message * receivers.size() + (place - receivers.begin());
+}
+
+void
+TelemetryRecorder::SetFate(TelemetryId id,
+                           const std::string& subscriber,
+                           MessageFate fate,
+                           const std::string& node)
+{
+    const auto own = m_nodes.find(subscriber);
+    const std::size_t number = own == m_nodes.end() ? m_shares.at(subscriber) : own->second;
+    const auto set = [&](std::size_t receiver) {
+        const bool isKnown = id.publisher < m_senders.size(); // a guest may use a publisher's id
+        if (const auto row = isKnown ? m_senders[id.publisher].FindRow(id.message, receiver)
+                                     : std::nullopt)
+        {
+            GetLoss(id.publisher, *row) = {fate, GetName(node)};
+        }
+    };
+    set(number);
+    std::for_each(m_receivers[number].shares.begin(), m_receivers[number].shares.end(), set);
+}
+
+void
+TelemetryRecorder::Finish(MessageBalance& balance, bool isOver, bool isTracked)
+{
+    const std::string_view group = "publisher";
+    std::vector<uint64_t> delivered(m_receivers.size());
+    std::map<std::tuple<std::size_t, MessageFate::Outcome, LossCause, uint32_t>, uint64_t> others;
+    uint64_t unwanted = 0;
+    for (uint32_t number = 0; number < m_senders.size(); ++number)
+    {
+        const Sender& sender = m_senders[number];
+        const std::size_t width = sender.receivers.size();
+        unwanted += width == 0 && !isTracked ? sender.sent.size() : 0;
+        for (std::size_t column = 0; column < width; ++column)
+        {
+            // MQTT keeps the order of a publisher's messages, except among a group's members.
+            const std::size_t receiver = sender.receivers[column];
+            const bool keepsOrder = !isTracked && m_receivers[receiver].members == 1;
+            bool isHopeless = isOver;
+            for (std::size_t message = sender.sent.size(); message > 0; --message)
+            {
+                const std::size_t row = (message - 1) * width + column;
+                if (!sender.received[row].IsNegative())
+                {
+                    ++delivered[receiver];
+                    isHopeless = isHopeless || keepsOrder;
+                    continue;
+                }
+                Loss& loss = GetLoss(number, row);
+                if (isHopeless && loss.fate.outcome == MessageFate::IN_FLIGHT)
+                {
+                    loss = GuessLoss(sender, row);
+                }
+                ++others[{receiver, loss.fate.outcome, loss.fate.cause, loss.node}];
+            }
+        }
+    }
+    balance.Add(group, "", {MessageFate::NO_SUBSCRIBER}, "", unwanted);
+    for (std::size_t receiver = 0; receiver < m_receivers.size(); ++receiver)
+    {
+        const auto& name = m_receivers[receiver].name;
+        balance.Add(group, name, {MessageFate::DELIVERED}, "", delivered[receiver]);
+    }
+    for (const auto& [key, count] : others)
+    {
+        const auto [receiver, outcome, cause, node] = key;
+        balance.Add(group, m_receivers[receiver].name, {outcome, cause}, m_names[node], count);
+    }
+}
+
+MessageFate
+TelemetryRecorder::GetFate(uint32_t publisher, std::size_t row) const
+{
+    return m_senders[publisher].received[row].IsNegative() ? m_losses[publisher][row].fate
+                                                           : MessageFate{MessageFate::DELIVERED};
+}
+
+TelemetryRecorder::Loss&
+TelemetryRecorder::GetLoss(uint32_t publisher, std::size_t row)
+{
+    m_losses.resize(m_senders.size());
+    auto& losses = m_losses[publisher];
+    losses.resize(std::max(losses.size(), row + 1));
+    return losses[row];
+}
+
+uint32_t
+TelemetryRecorder::GetName(const std::string& node)
+{
+    const auto [known, isNew] = m_nameIndices.try_emplace(node, m_names.size());
+    if (isNew)
+    {
+        m_names.push_back(node);
+    }
+    return known->second;
+}
+
+/// @return the loss of a row, as far as its passage tells.
+TelemetryRecorder::Loss
+TelemetryRecorder::GuessLoss(const Sender& sender, std::size_t row)
+{
+    const auto& [arrived, left] = sender.passages[row];
+    const Receiver& receiver = m_receivers[sender.receivers[row % sender.receivers.size()]];
+    if (arrived.IsStrictlyNegative())
+    {
+        return {{MessageFate::LOST, LossCause::NOT_RECEIVED}, GetName(sender.name)};
+    }
+    LossCause cause = left.IsStrictlyNegative() ? LossCause::DROPPED : LossCause::CONNECTION_LOST;
+    cause = receiver.members == 0 ? LossCause::SUBSCRIBER_NOT_SUBSCRIBED : cause;
+    return {{MessageFate::LOST, cause}, GetName(receiver.name)};
 }
 
 uint64_t
@@ -295,9 +422,11 @@ TelemetryRecorder::MakeTable() const
                     "outcome",
                     "to_broker_s",
                     "in_broker_s",
-                    "to_subscriber_s"});
-    for (const auto& sender : m_senders)
+                    "to_subscriber_s",
+                    "cause"});
+    for (uint32_t publisher = 0; publisher < m_senders.size(); ++publisher)
     {
+        const Sender& sender = m_senders[publisher];
         auto received = sender.received.begin();
         auto passage = sender.passages.begin();
         for (const Time& sent : sender.sent)
@@ -307,9 +436,12 @@ TelemetryRecorder::MakeTable() const
                 const auto& receiver = m_receivers[number];
                 table.Cell(m_run).Cell(sender.name).Cell(receiver.name).Cell(sender.topic);
                 table.Cell(std::min(sender.qos, receiver.qos)).Cell(sender.payload).Cell(sent);
+                std::string_view cause;
                 if (received->IsNegative())
                 {
-                    table.Cell("").Cell("").Cell("lost");
+                    const MessageFate fate = GetFate(publisher, received - sender.received.begin());
+                    table.Cell("").Cell("").Cell(fate.GetOutcomeName());
+                    cause = fate.GetCauseName();
                 }
                 else
                 {
@@ -318,6 +450,7 @@ TelemetryRecorder::MakeTable() const
                 AddPart(table, sent, passage->arrived);
                 AddPart(table, passage->arrived, passage->left);
                 AddPart(table, passage->left, *received);
+                table.Cell(cause);
                 table.EndRow();
                 ++received;
                 ++passage;

@@ -8,6 +8,7 @@
 #define TELEMETRY_RECORDER_H
 
 #include "ns3/csv-table.h"
+#include "ns3/message-balance.h"
 #include "ns3/nstime.h"
 #include "ns3/telemetry-publisher.h"
 
@@ -36,6 +37,9 @@ class MqttNetwork;
  * Two moments divide a latency into three parts: when the message's last byte first reached the
  * publisher's broker, and when a broker last handed it to the subscriber's connection. So bridges
  * count as time in the broker.
+ *
+ * The recorder enters its rows into the MessageBalance. The fate of a message that has not arrived
+ * comes from SetFate if the run has a MessageTracker, and otherwise from how far the message came.
  */
 class TelemetryRecorder
 {
@@ -83,6 +87,7 @@ class TelemetryRecorder
             ARRIVED, //!< at the publisher's broker
             LEFT,    //!< a broker, for the receiver
             RECEIVED,
+            DROPPED, //!< by a broker, instead of leaving for the receiver
         };
 
         Place place;
@@ -126,6 +131,20 @@ class TelemetryRecorder
     /// @param receiver its number @return whether the message was awaited
     bool HandleReceived(std::size_t receiver, const SharedBytes& payload);
 
+    /// Notes what became of a message that has not arrived. The arguments are those of
+    /// MessageBalance::Add.
+    void SetFate(TelemetryId id,
+                 const std::string& subscriber,
+                 MessageFate fate,
+                 const std::string& node);
+
+    /// Decides the fate of each row that has none, and enters all rows into @p balance.
+    /// @param isOver whether nothing is awaited any more; else the run was cut short
+    /// @param isTracked whether a MessageTracker has called SetFate and counts all other messages
+    void Finish(MessageBalance& balance, bool isOver, bool isTracked);
+
+    MessageFate GetFate(uint32_t publisher, std::size_t row) const; //!< after Finish
+
     uint64_t CountAwaited() const; //!< @return how many rows have no receipt yet
 
     CsvTable MakeTable() const; //!< in order of publisher, message and receiver
@@ -134,17 +153,31 @@ class TelemetryRecorder
     const std::vector<Receiver>& GetReceivers() const; //!< by number
 
   private:
+    /// A row without a receipt.
+    struct Loss
+    {
+        MessageFate fate;
+        uint32_t node{0}; //!< index of m_names; 0: none
+    };
+
+    Loss& GetLoss(uint32_t publisher, std::size_t row);
+    uint32_t GetName(const std::string& node); //!< @return its index of m_names
+    Loss GuessLoss(const Sender& sender, std::size_t row);
+
     /// Enters a sighting in the row of one receiver. @return as Add does
     bool Take(const Sighting& sighting, std::size_t receiver);
 
     void HandleArrived(const std::string& client, const MqttPublish& publish, const Time& arrived);
-    void HandleLeft(const std::string& client, const MqttPublish& publish);
+    void HandleLeft(const std::string& client, const MqttPublish& publish, Sighting::Place place);
 
     uint64_t m_run;
     std::vector<Receiver> m_receivers;
     std::map<std::string, std::size_t> m_shares; //!< numbers of shared subscriptions, by filter
     std::unordered_map<std::string, std::size_t> m_nodes; //!< numbers of receivers, by name
     std::vector<Sender> m_senders;
+    std::vector<std::vector<Loss>> m_losses; //!< by publisher and row, up to the last such row
+    std::vector<std::string> m_names{""};    //!< of the nodes that losses name
+    std::unordered_map<std::string, uint32_t> m_nameIndices{{"", 0}};
     uint64_t m_awaited{0};
     Forwarder m_forward;
 };

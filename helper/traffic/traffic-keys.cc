@@ -56,7 +56,7 @@ DescribeTraffic()
         {"subscriber", {"subscriber*"}},
     };
     // clang-format on
-    section.tables = {{"telemetry", {"publisher", "receiver", "topic", "outcome"}}};
+    section.tables = {{"telemetry", {"publisher", "receiver", "topic", "outcome", "cause"}}};
     section.brings = {"mqtt"};
     section.related = {"traffic"};
     return section;

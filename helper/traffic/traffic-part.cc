@@ -8,6 +8,7 @@
 
 #include "ns3/boolean.h"
 #include "ns3/counted.h"
+#include "ns3/message-tracker.h"
 #include "ns3/mqtt-part.h"
 #include "ns3/partition.h"
 #include "ns3/scenario-point.h"
@@ -42,14 +43,15 @@ ForEach(const Environments& environments, const Groups& groups, const Install& i
 }
 
 const PartMaker TRAFFIC_PART("traffic", [](Simulation& simulation) {
-    simulation.Add<TrafficPart>(simulation.Find<MqttPart>()->GetMqtt());
+    simulation.Add<TrafficPart>(*simulation.Find<MqttPart>());
 });
 
 } // namespace
 
-TrafficPart::TrafficPart(SharedNetwork& network, std::shared_ptr<MqttNetwork> mqtt)
+TrafficPart::TrafficPart(SharedNetwork& network, const MqttPart& mqtt)
     : m_network(network),
-      m_mqtt(std::move(mqtt)),
+      m_mqttPart(mqtt),
+      m_mqtt(mqtt.GetMqtt()),
       m_startDraw(CreateObject<UniformRandomVariable>()),
       m_recorder(network.run)
 {
@@ -72,7 +74,16 @@ TrafficPart::Install(int64_t stream)
     m_recorder.WatchBrokers(*m_mqtt);
     if (!m_network.faults.IsEmpty())
     {
-        m_outages.emplace(m_recorder, *m_mqtt, m_network.faults);
+        m_outages.emplace(m_recorder, *m_mqtt);
+    }
+    if (auto* tracker = m_mqttPart.GetTracker())
+    {
+        tracker->SetListener(
+            [this](uint64_t label, const auto& subscriber, MessageFate fate, const auto& node) {
+                const TelemetryId id{static_cast<uint32_t>(label >> 32),
+                                     static_cast<uint32_t>(label)};
+                m_recorder.SetFate(id, subscriber, fate, node);
+            });
     }
     if (m_network.partition)
     {
@@ -153,11 +164,23 @@ TrafficPart::GetAwaited() const
 }
 
 void
+TrafficPart::Halt()
+{
+    if (auto* tracker = m_mqttPart.GetTracker(); tracker && m_phase == Phase::OVER)
+    {
+        tracker->GiveUpTelemetry();
+    }
+}
+
+void
 TrafficPart::Finish()
 {
+    m_recorder.Finish(m_mqttPart.GetBalance(),
+                      m_phase == Phase::OVER,
+                      m_mqttPart.GetTracker() != nullptr);
     if (m_outages)
     {
-        m_outages->Record(m_network.events);
+        m_outages->Record(m_mqttPart.GetOutages(), m_network.events);
     }
 }
 
@@ -208,8 +231,11 @@ TrafficPart::InstallSubscriber(const Environment& environment, const SubscriberG
     };
     if (m_outages)
     {
-        m_outages->WatchSubscriber(environment, number);
-        m_outages->WatchUnreleased(environment.name, client);
+        m_outages->AddSubscriber(environment, number);
+    }
+    if (auto* tracker = m_mqttPart.GetTracker())
+    {
+        tracker->SetTelemetry(*client, group.topics);
     }
     client->SetCallbacks(
         [this, filters, name = environment.name, client = PeekPointer(client)] {
@@ -270,7 +296,11 @@ TrafficPart::InstallPublisher(const Environment& environment,
         publisher->TraceConnectWithoutContext(
             "Missed",
             MakeSink(&TelemetryRecorder::HandleMissed, &m_recorder));
-        m_outages->WatchPublisher(environment, publisher, client);
+        m_outages->AddPublisher(environment);
+    }
+    if (auto* tracker = m_mqttPart.GetTracker())
+    {
+        tracker->SetTelemetry(*client, {});
     }
     return schedule->AssignStreams(stream);
 }

@@ -28,6 +28,8 @@ namespace ns3
 namespace iotledger
 {
 
+class MqttPart;
+
 /**
  * @ingroup iot-ledger
  * @brief Plain telemetry as `traffic:` describes it: nodes that publish, and others that subscribe.
@@ -41,12 +43,13 @@ class TrafficPart : public SimulationPart
 {
   public:
     /// @param network must outlive this @param mqtt has the broker
-    TrafficPart(SharedNetwork& network, std::shared_ptr<MqttNetwork> mqtt);
+    TrafficPart(SharedNetwork& network, const MqttPart& mqtt);
 
     void AddNodes() override;
     void Install(int64_t stream) override;
     void Start(std::function<void()> ended) override;
     std::string GetAwaited() const override;
+    void Halt() override;
     void Finish() override;
     void Write(const std::string& folder) const override;
     void Dispose() override;
@@ -91,6 +94,7 @@ class TrafficPart : public SimulationPart
     void End();
 
     SharedNetwork& m_network;
+    const MqttPart& m_mqttPart;
     std::shared_ptr<MqttNetwork> m_mqtt;
     std::vector<Environment> m_subscriberEnvironments;
     std::vector<Environment> m_publisherEnvironments;

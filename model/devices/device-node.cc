@@ -214,6 +214,10 @@ DeviceNode::Subscribe(const std::string& filter, uint8_t qos, Done<bool> done)
         return;
     }
     auto& subscription = m_subscriptions[filter];
+    if (auto* observer = m_client->GetObserver())
+    {
+        observer->HandleRequested(filter, true);
+    }
     subscription.qos = qos;
     subscription.waiting.push_back(Guard(std::move(done)));
     if (m_client->IsConnected())
@@ -227,6 +231,10 @@ DeviceNode::Unsubscribe(const std::string& filter)
 {
     if (const auto subscription = m_subscriptions.extract(filter))
     {
+        if (auto* observer = m_client->GetObserver())
+        {
+            observer->HandleRequested(filter, false);
+        }
         m_client->Unsubscribe({0, {filter}}, nullptr);
         for (const auto& done : subscription.mapped().waiting)
         {

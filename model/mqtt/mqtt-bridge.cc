@@ -266,6 +266,7 @@ MqttBridge::Export(std::size_t index, const MqttPublish& publish)
     }
     MqttPublish copy{std::move(*remote), publish.payload, qos, publish.retain};
     copy.properties = PassOn(publish.properties, m_localName);
+    copy.copy = publish.copy;
     m_exportedTrace(publish.topic, copy);
     m_client->Publish(std::move(copy), nullptr);
 }
@@ -285,6 +286,7 @@ MqttBridge::Import(const MqttPublish& publish)
     }
     MqttPublish copy{std::move(*local), publish.payload, publish.qos, publish.retain};
     copy.properties = PassOn(publish.properties, m_remoteName);
+    copy.copy = publish.copy;
     m_importedTrace(copy);
     m_broker->PublishLocally(std::move(copy));
 }

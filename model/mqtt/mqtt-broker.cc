@@ -289,7 +289,7 @@ MqttBroker::MqttBroker()
     : m_sessions({[this](const MqttSession& session, MqttPublish will) {
                       if (MayWrite(session, will.topic))
                       {
-                          m_dispatcher.PublishFor(session, MakeMessage(std::move(will)));
+                          m_dispatcher.PublishFor(session, MakeMessage(std::move(will), &session));
                       }
                   },
                   [this](MqttSession& session) { m_dispatcher.End(session); },
@@ -332,6 +332,12 @@ void
 MqttBroker::SetProfile(std::shared_ptr<const MqttBrokerProfile> profile)
 {
     m_costs.profile = std::move(profile);
+}
+
+void
+MqttBroker::SetObserver(MqttBrokerObserver* observer)
+{
+    m_dispatcher.GetRouter().SetObserver(observer);
 }
 
 void
@@ -641,8 +647,12 @@ MqttBroker::Read(const Inbound& inbound)
         HandleFault(*from, fault);
         return;
     }
-    if (const auto* publish = std::get_if<MqttPublish>(&*packet))
+    if (auto* publish = std::get_if<MqttPublish>(&*packet))
     {
+        if (auto* observer = m_dispatcher.GetRouter().GetObserver())
+        {
+            publish->copy = observer->HandleRead(*from->session, *publish);
+        }
         ++m_statistics.publishReceived;
         m_statistics.publishBytesReceived += publish->payload.GetSize();
         m_receivedTrace(from->clientId,
@@ -990,6 +1000,7 @@ MqttBroker::TakeExactlyOnce(MqttConnection& from, MqttPublish& publish) // 4.3.3
         else
         {
             reason = MqttReasonCode::NOT_AUTHORIZED;
+            MqttCopy::Report(publish.copy, MqttCopy::Step::REFUSED);
         }
     }
     Transmit(from, MqttPubrec{packetId, reason, {}});
@@ -1006,6 +1017,10 @@ MqttBroker::TakePublish(MqttConnection& from,
     if (isAllowed)
     {
         count = m_dispatcher.PublishFor(session, message);
+    }
+    else
+    {
+        MqttCopy::Report(message->publish.copy, MqttCopy::Step::REFUSED);
     }
     if (!answer)
     {
@@ -1032,8 +1047,12 @@ MqttBroker::TakePublish(MqttConnection& from,
 }
 
 MqttMessagePtr
-MqttBroker::MakeMessage(MqttPublish publish) const
+MqttBroker::MakeMessage(MqttPublish publish, const MqttSession* testator) const
 {
+    if (auto* observer = m_dispatcher.GetRouter().GetObserver(); observer && !publish.copy)
+    {
+        publish.copy = observer->HandleCreated(testator, publish);
+    }
     publish.dup = false; // [MQTT-3.3.1-3]
     publish.packetId = 0;
     return std::make_shared<const MqttMessage>(MqttMessage{std::move(publish), GetNow()});

@@ -165,6 +165,7 @@ MqttClientSession::Next()
     }
     Waiting& waiting = line.front();
     const auto* publish = std::get_if<MqttPublish>(&waiting.packet);
+    const auto copy = publish ? publish->copy : nullptr;
     std::optional<Outgoing> outgoing;
     if (publish && publish->qos > m_server.qos)
     {
@@ -184,6 +185,7 @@ MqttClientSession::Next()
     }
     if (outgoing)
     {
+        outgoing->copy = copy;
         line.pop_front();
     }
     return outgoing;
@@ -479,7 +481,7 @@ MqttClientSession::NextAgain()
         return Outgoing{MqttCodec::Encode(MqttPacket(MqttPubrel{id}), m_version)};
     }
     sent.publish->dup = true; // [MQTT-3.3.1-1]
-    return Outgoing{Encode(*sent.publish)};
+    return Outgoing{Encode(*sent.publish), nullptr, MqttReasonCode::SUCCESS, sent.publish->copy};
 }
 
 MqttClientSession::Outgoing

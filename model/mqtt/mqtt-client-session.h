@@ -59,6 +59,7 @@ class MqttClientSession
         SharedBytes bytes; //!< empty: the server does not take such a packet
         Done sent{};       //!< what to call when it has been sent, or refused; may be null
         MqttReasonCode refusal{MqttReasonCode::SUCCESS}; //!< why it must not be sent
+        Ptr<MqttCopy> copy{};                            //!< of a PUBLISH: an observer's
     };
 
     /// A received message of QoS 2 whose PUBREL has not come.

@@ -124,6 +124,18 @@ MqttClient::SetReconnectDelays(std::function<Time(Time)> next)
     GetExtras().nextDelay = std::move(next);
 }
 
+void
+MqttClient::SetObserver(MqttClientObserver* observer)
+{
+    m_observer = observer;
+}
+
+MqttClientObserver*
+MqttClient::GetObserver() const
+{
+    return m_observer;
+}
+
 int64_t
 MqttClient::AssignJitterStream(int64_t stream)
 {
@@ -204,6 +216,7 @@ MqttClient::Publish(MqttPublish publish,
                     std::function<void()> sent,
                     AcknowledgedCallback acknowledged)
 {
+    publish.copy = m_observer ? m_observer->HandlePublished(publish, IsConnected()) : nullptr;
     if (m_state >= State::LEAVING)
     {
         return;
@@ -263,6 +276,10 @@ MqttClient::Crash()
     m_keepAliveTimer.Stop();
     m_reconnection.Cancel();
     m_link.Abort();
+    if (m_observer)
+    {
+        m_observer->HandleClosed();
+    }
     if (m_transport)
     {
         m_transport->ForgetSessions();
@@ -682,9 +699,11 @@ MqttClient::SendWaiting()
     {
         if (!IsFailure(packet->refusal))
         {
+            MqttCopy::Report(packet->copy, MqttCopy::Step::SENT);
             m_link.Send(packet->bytes, std::move(packet->sent));
             continue;
         }
+        MqttCopy::Report(packet->copy, MqttCopy::Step::REFUSED);
         Drop(std::move(*packet));
     }
 }
@@ -716,14 +735,16 @@ MqttClient::HandlePacket(const SharedBytes& bytes, Time arrived)
         return;
     }
     Prefetch(this);
+    Prefetch(m_observer);
     MqttFault fault;
-    const auto packet = m_session.Read(bytes, fault);
+    auto packet = m_session.Read(bytes, fault);
     if (!packet)
     {
         HandleFault(fault);
     }
-    else if (std::holds_alternative<MqttPublish>(*packet))
+    else if (auto* publish = std::get_if<MqttPublish>(&*packet))
     {
+        publish->copy = m_observer ? m_observer->HandleRead(*publish) : nullptr;
         HandlePublish(*packet, static_cast<uint32_t>(bytes.GetSize()), arrived);
     }
     else if (const auto* connack = std::get_if<MqttConnack>(&*packet))
@@ -842,6 +863,7 @@ MqttClient::DiscardUnreleased()
 void
 MqttClient::Deliver(const MqttPublish& publish, uint32_t bytes, Time arrived)
 {
+    MqttCopy::Report(publish.copy, MqttCopy::Step::RECEIVED);
     m_receivedTrace(publish, bytes, arrived);
     if (m_publishCallback)
     {
@@ -931,6 +953,10 @@ MqttClient::End(MessageChannel::CloseReason reason, bool mayReturn)
     m_keepAliveTimer.Stop();
     m_reconnection.Cancel();
     m_session.Close();
+    if (m_observer)
+    {
+        m_observer->HandleClosed();
+    }
     const bool drawsDelays = m_extras && m_extras->nextDelay;
     if (m_state == State::CONNECTED &&
         (drawsDelays || Simulator::Now() - m_connectedAt >= Seconds(STABLE_SECONDS)))

@@ -98,6 +98,7 @@ MqttDeliveryQueue::Add(MqttSlotId session, MqttDelivery delivery)
                             delivery.packetId,
                             std::move(delivery.identifiers),
                             connection->id};
+    recipient.copy = std::move(delivery.copy);
     m_numbered.emplace_back(std::move(delivery.message),
                             std::vector{std::move(recipient)},
                             nullptr);
@@ -191,17 +192,20 @@ MqttDeliveryQueue::Prepare(FanOut& fanOut, MqttRecipient& recipient)
     {
         for (const auto& expired : session->outbox.TakeExpired(GetNow()))
         {
+            MqttCopy::Report(expired.copy, MqttCopy::Step::EXPIRED);
             m_handlers.dropped(session->clientId, *expired.message);
         }
         MqttDelivery delivery{fanOut.message, recipient.qos, recipient.retain, false, 0, {}};
         delivery.identifiers = recipient.identifiers;
         delivery.group = recipient.group;
+        delivery.copy = recipient.copy;
         const std::size_t unsent =
             connection && delivery.qos == 0 ? connection->unsent.Count(*connection->channel) : 0;
         const auto verdict = session->outbox.Offer(delivery, connection, unsent);
         recipient.packetId = delivery.packetId;
         if (verdict == MqttOutbox::Verdict::DROPPED)
         {
+            MqttCopy::Report(recipient.copy, MqttCopy::Step::DROPPED);
             m_handlers.dropped(session->clientId, *fanOut.message);
         }
         if (verdict != MqttOutbox::Verdict::SEND)
@@ -213,6 +217,9 @@ MqttDeliveryQueue::Prepare(FanOut& fanOut, MqttRecipient& recipient)
     m_connection = connection->id;
     if (!Encode(fanOut, recipient, *connection))
     {
+        const bool hasExpired = fanOut.message->GetRemaining(GetNow()) < 0;
+        MqttCopy::Report(recipient.copy,
+                         hasExpired ? MqttCopy::Step::EXPIRED : MqttCopy::Step::DROPPED);
         m_handlers.dropped(session->clientId, *fanOut.message);
         session->outbox.Discard(recipient.packetId);
         if (auto next = session->outbox.Next())
@@ -252,6 +259,7 @@ MqttDeliveryQueue::Encode(FanOut& fanOut,
     publish.retain = recipient.retain;
     publish.dup = recipient.dup;
     publish.packetId = recipient.packetId;
+    publish.copy = recipient.copy;
     SetProperties(publish, *fanOut.message, recipient, std::max<int64_t>(remaining, 0));
     const bool expires = remaining != UINT32_MAX;
     const bool isShared = publish.qos == 0 && recipient.identifiers.empty() && !expires;

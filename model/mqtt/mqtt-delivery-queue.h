@@ -33,6 +33,7 @@ struct MqttRecipient
     std::vector<uint32_t> identifiers;
     MqttSlotId connection{};        //!< for which packetId was allocated
     MqttSlotId group{NO_MQTT_SLOT}; //!< whose message it is, if of a shared subscription
+    Ptr<MqttCopy> copy{};           //!< an observer's
 };
 
 /**

@@ -232,6 +232,7 @@ MqttDispatcher::Deliver(MqttConnection& to, const MqttPublish& publish, const Sh
 {
     ++m_broker.statistics.publishSent;
     m_broker.statistics.publishBytesSent += publish.payload.GetSize();
+    MqttCopy::Report(publish.copy, MqttCopy::Step::SENT);
     Send(to, bytes);
     m_broker.delivered(to.clientId, publish, static_cast<uint32_t>(bytes.GetSize()));
 }

@@ -76,6 +76,7 @@ struct MqttDelivery
     uint16_t packetId{0};              //!< 0: none needed, or none allocated yet
     std::vector<uint32_t> identifiers; //!< Subscription Identifiers (3.3.2.3.8)
     MqttSlotId group{NO_MQTT_SLOT};    //!< whose message it is, if of a shared subscription
+    Ptr<MqttCopy> copy{};              //!< an observer's
 };
 
 } // namespace iotledger

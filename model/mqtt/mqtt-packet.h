@@ -7,6 +7,7 @@
 #ifndef MQTT_PACKET_H
 #define MQTT_PACKET_H
 
+#include "ns3/mqtt-observer.h"
 #include "ns3/mqtt-properties.h"
 #include "ns3/mqtt-reason-code.h"
 #include "ns3/shared-bytes.h"
@@ -85,6 +86,7 @@ struct MqttPublish
     bool dup{false};
     uint16_t packetId{0};        //!< not 0 when qos > 0; not on the wire when qos = 0
     MqttProperties properties{}; //!< [v5]
+    Ptr<MqttCopy> copy{};        //!< an observer's; never on the wire
 };
 
 /// 3.4: the answer to a PUBLISH of QoS 1. @ingroup iot-ledger

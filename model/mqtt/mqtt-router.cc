@@ -22,7 +22,10 @@ namespace
 {
 
 MqttRecipient
-MakeRecipient(const MqttPublish& publish, const MqttSession& session, MqttTopicTree::Match& match)
+MakeRecipient(const MqttPublish& publish,
+              const MqttSession& session,
+              MqttTopicTree::Match& match,
+              const Ptr<MqttCopy>& copy)
 {
     MqttRecipient recipient{session.id,
                             std::min(publish.qos, match.qos),
@@ -31,6 +34,7 @@ MakeRecipient(const MqttPublish& publish, const MqttSession& session, MqttTopicT
                             0,
                             std::move(match.identifiers)};
     recipient.group = match.group;
+    recipient.copy = copy;
     return recipient;
 }
 
@@ -48,6 +52,35 @@ MqttRouter::MqttRouter(const MqttSessions& sessions, Handlers handlers)
     : m_sessions(sessions),
       m_handlers(std::move(handlers))
 {
+}
+
+void
+MqttRouter::SetObserver(MqttBrokerObserver* observer)
+{
+    m_observer = observer;
+}
+
+MqttBrokerObserver*
+MqttRouter::GetObserver() const
+{
+    return m_observer;
+}
+
+Ptr<MqttCopy>
+MqttRouter::Observe(const MqttPublish& publish,
+                    const MqttSession& session,
+                    const MqttTopicTree::Match& match)
+{
+    if (!m_observer)
+    {
+        return nullptr;
+    }
+    std::string_view share;
+    if (match.group != NO_MQTT_SLOT)
+    {
+        share = m_subscriptions.GetShared().GetFilter(match.group);
+    }
+    return m_observer->HandleMatched(publish, session, std::min(publish.qos, match.qos), share);
 }
 
 void
@@ -85,6 +118,10 @@ MqttRouter::Subscribe(const MqttSession& session,
                       uint8_t qos,
                       uint32_t identifier)
 {
+    if (m_observer)
+    {
+        m_observer->HandleSubscription(session, subscription.filter, true);
+    }
     return m_subscriptions.Subscribe(subscription, qos, identifier, session.id.slot);
 }
 
@@ -114,6 +151,10 @@ MqttRouter::SendRetained(const MqttSession& session,
         {
             recipient.identifiers.push_back(identifier);
         }
+        if (m_observer)
+        {
+            recipient.copy = m_observer->HandleRetained(message->publish, session, recipient.qos);
+        }
         m_handlers.deliver(session.connection->loop, message, {std::move(recipient)});
     }
 }
@@ -121,12 +162,20 @@ MqttRouter::SendRetained(const MqttSession& session,
 bool
 MqttRouter::Unsubscribe(const MqttSession& session, const std::string& filter)
 {
+    if (m_observer)
+    {
+        m_observer->HandleSubscription(session, filter, false);
+    }
     return m_subscriptions.Unsubscribe(filter, session.id.slot);
 }
 
 void
 MqttRouter::UnsubscribeAll(const MqttSession& session)
 {
+    if (m_observer)
+    {
+        m_observer->HandleEnded(session);
+    }
     m_subscriptions.UnsubscribeAll(session.id.slot);
 }
 
@@ -158,12 +207,20 @@ MqttRouter::Route(const MqttMessagePtr& message,
         [this](uint32_t slot) { return !m_sessions.GetAt(slot)->isV5; });
     auto& recipients = m_recipients;
     recipients.front().reserve(matches.size());
+    if (m_observer)
+    {
+        m_observer->HandleRouting(publish);
+    }
     uint32_t count = 0;
     for (auto& match : matches)
     {
         const MqttSession& session = *m_sessions.GetAt(match.subscriber);
-        const bool isMissed = publish.qos == 0 && !session.connection; // nobody keeps it
-        if (session.clientId == except || isMissed)
+        if (session.clientId == except)
+        {
+            continue;
+        }
+        const auto copy = Observe(publish, session, match);
+        if (publish.qos == 0 && !session.connection) // nobody keeps it
         {
             continue;
         }
@@ -171,11 +228,16 @@ MqttRouter::Route(const MqttMessagePtr& message,
         count += std::string_view(session.clientId).substr(0, counted.size()) == counted ? 1 : 0;
         if (!m_handlers.mayRead(session, publish.topic))
         {
+            MqttCopy::Report(copy, MqttCopy::Step::DENIED);
             continue;
         }
         const uint32_t loop = GetLoop(session);
         recipients.resize(std::max<std::size_t>(recipients.size(), loop + 1));
-        recipients[loop].push_back(MakeRecipient(publish, session, match));
+        recipients[loop].push_back(MakeRecipient(publish, session, match, copy));
+    }
+    if (m_observer)
+    {
+        m_observer->HandleRouted(publish, except);
     }
     for (uint32_t loop = 0; loop < recipients.size(); ++loop)
     {
@@ -199,9 +261,10 @@ MqttRouter::HandOver(const MqttMessagePtr& message,
     {
         return false;
     }
+    const auto copy = Observe(message->publish, *session, *match);
     m_handlers.deliver(GetLoop(*session),
                        message,
-                       {MakeRecipient(message->publish, *session, *match)});
+                       {MakeRecipient(message->publish, *session, *match, copy)});
     return true;
 }
 

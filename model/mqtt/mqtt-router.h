@@ -51,6 +51,9 @@ class MqttRouter
 
     MqttRouter(const MqttSessions& sessions, Handlers handlers);
 
+    void SetObserver(MqttBrokerObserver* observer); //!< see MqttBroker::SetObserver
+    MqttBrokerObserver* GetObserver() const;        //!< null: none
+
     void AddPlugIn(const std::string& filter, PlugIn plugIn);
     void RemovePlugIns();
 
@@ -111,8 +114,14 @@ class MqttRouter
     const MqttRetainedStore& GetRetained() const;
 
   private:
+    /// @return the observer's handle for the copy that @p match asks for; null without an observer.
+    Ptr<MqttCopy> Observe(const MqttPublish& publish,
+                          const MqttSession& session,
+                          const MqttTopicTree::Match& match);
+
     const MqttSessions& m_sessions;
     Handlers m_handlers;
+    MqttBrokerObserver* m_observer{nullptr};
     /// Those of the message that is being routed, by event loop.
     std::vector<std::vector<MqttRecipient>> m_recipients{1};
     MqttSubscriptions m_subscriptions; //!< subscribers are slots of m_sessions

@@ -187,6 +187,12 @@ MqttSharedGroups::IsWanted(std::string_view topic) const
     return m_subscriptions > 0 && !m_tree.FindSubscribers(topic).empty();
 }
 
+const std::string&
+MqttSharedGroups::GetFilter(MqttSlotId group) const
+{
+    return m_groups.Find(group)->shared;
+}
+
 uint64_t
 MqttSharedGroups::GetSubscriptions() const
 {

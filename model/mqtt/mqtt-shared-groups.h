@@ -73,6 +73,7 @@ class MqttSharedGroups
     /// @return whether any group wants @p topic.
     bool IsWanted(std::string_view topic) const;
 
+    const std::string& GetFilter(MqttSlotId group) const; //!< the whole one, of an existing group
     uint64_t GetSubscriptions() const;
     std::size_t GetGroups() const; //!< that have members
 

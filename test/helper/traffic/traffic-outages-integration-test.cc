@@ -73,7 +73,7 @@ class TrafficOutages : public testing::TestWithParam<std::string>
             }
         }
         EXPECT_EQ(unexplained, 0);
-        EXPECT_EQ(outcome.lost.count("no outage"), 0U);
+        EXPECT_EQ(outcome.lost.count("connection lost"), 0U);
         return outcome;
     }
 };

@@ -11,6 +11,7 @@ from __future__ import annotations
 import itertools
 import os
 import secrets
+import shutil
 import sys
 import threading
 import time
@@ -22,7 +23,7 @@ from xml.etree import ElementTree
 import iotledger as il
 from iotledger.cli import Parser
 
-from . import scenarios, trial
+from . import devices, scenarios, trial
 from .draw import Settings, to_yaml
 from .shrink import shrink
 
@@ -130,6 +131,7 @@ class Search:
 
         self._out.mkdir(parents=True, exist_ok=True)
         (self._out / f"{number}.yaml").write_text(to_yaml(settings), encoding="utf-8")
+        shutil.copy(devices.PROGRAMS, self._out)
         smallest = self._out / f"{number}-small.yaml"
         text = to_yaml(shrink(settings, persists))
         smallest.write_text(text, encoding="utf-8")

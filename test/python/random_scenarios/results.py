@@ -18,6 +18,8 @@ from iotledger.points import parse_quantity
 from iotledger.streams import STEPS as STREAM_STEPS
 from iotledger.tables import REQUEST_STEPS
 
+from . import balance
+
 Row = dict[str, str]
 OUTCOMES = {"ok", "mismatch", "timeout", "undeliverable"}
 ATTACKS = {"replay", "sybil", "flood", "revoked-certificate"}
@@ -45,10 +47,10 @@ REQUEST_OUTCOMES = {"ok", "refused", "unavailable", "timeout", "failed"}
 STREAM_OUTCOMES = {"ok", "denied", "refused", "cut", "blank"}
 
 
-def find_faults(folder: Path, scenario: il.Scenario, end: float) -> Iterator[str]:
+def find_faults(folder: Path, scenario: il.Scenario, end: float, seen: dict[str, Any] | None = None) -> Iterator[str]:
     """What is wrong with the result files of a run, a line each; nothing: all is well.
 
-    @param end when the run ended [s]
+    @param end when the run ended [s] @param seen what `worker.Witness` has counted
     """
     for path in sorted(folder.glob("*.csv")):
         if NO_NUMBER.search(path.read_text(encoding="utf-8")):
@@ -71,6 +73,10 @@ def find_faults(folder: Path, scenario: il.Scenario, end: float) -> Iterator[str
     if scenario.has("keyVerification"):
         limit, _ = parse_quantity(scenario.get("timeLimit"))
         yield from _check_operations(_read(folder, "operations"), scenario, end >= limit - 1e-9)
+    if (folder / "balance.csv").is_file():
+        names = [name for name in ("balance", "deliveries", "telemetry", "publishes", "devices")
+                 if (folder / f"{name}.csv").is_file()]
+        yield from balance.find_faults({name: _read(folder, name) for name in names}, seen, _is_calm(scenario))
     yield from _check_resources(_read(folder, "resources"))
 
 
@@ -154,7 +160,7 @@ def _check_rounds(rows: list[Row], scenario: il.Scenario) -> Iterator[str]:
 def _check_telemetry(rows: list[Row], scenario: il.Scenario) -> Iterator[str]:
     way = _shortest(scenario, "link") + _shortest(scenario, "trunk")
     for row in rows:
-        if (row["outcome"] == "ok") != bool(row["received_s"]) or row["outcome"] not in ("ok", "lost"):
+        if (row["outcome"] == "ok") != bool(row["received_s"]) or row["outcome"] not in ("ok", "lost", "in-flight"):
             yield f"telemetry.csv: neither received nor lost: {row}"
         elif row["received_s"] and Decimal(row["latency_s"]) != Decimal(row["received_s"]) - Decimal(row["sent_s"]):
             yield f"telemetry.csv: latency is not received - sent: {row}"

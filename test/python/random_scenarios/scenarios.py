@@ -5,6 +5,7 @@
 
 import random
 
+from .devices import DeviceDraw
 from .draw import Draw
 from .ledger import LedgerDraw
 from .platform import PlatformDraw
@@ -15,5 +16,5 @@ from .verification import VerificationDraw
 def draw(number: int) -> Draw:
     """The scenario of a number: the same for the same number and schema."""
     source = random.Random(number)
-    kinds = (LedgerDraw, VerificationDraw, PlatformDraw, TrafficDraw)
-    return source.choices(kinds, (3, 5, 2, 2))[0](source)
+    kinds = (LedgerDraw, VerificationDraw, PlatformDraw, TrafficDraw, DeviceDraw)
+    return source.choices(kinds, (3, 5, 2, 2, 2))[0](source)

@@ -8,6 +8,7 @@ from __future__ import annotations
 import filecmp
 import json
 import os
+import shutil
 import signal
 import subprocess
 import sys
@@ -18,7 +19,7 @@ from pathlib import Path
 import iotledger as il
 from iotledger.workers import tuned_environment
 
-from . import results, worker
+from . import devices, results, worker
 
 CPU_SECONDS = 30  # in which each of the small scenarios ends, most of them in one
 # glibc fills memory that is freed, and new memory otherwise (mallopt(3), M_PERTURB): what uses one
@@ -63,11 +64,12 @@ def find_fault(text: str, thorough: bool, quick: bool = False) -> str:
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as name:
         folder = Path(name)
         (folder / "scenario.yaml").write_text(text, encoding="utf-8")
+        shutil.copy(devices.PROGRAMS, folder)
         ending = run(folder / "scenario.yaml", folder / "first", seconds)
         if ending.fault or ending.code != worker.DONE:
             return ending.fault
         facts = json.loads((folder / "first" / worker.FACTS).read_text(encoding="utf-8"))
-        fault = next(results.find_faults(folder / "first", scenario, facts["simulated_seconds"]), "")
+        fault = next(results.find_faults(folder / "first", scenario, facts["simulated_seconds"], facts["seen"]), "")
         if fault or not thorough:
             return fault
         ending = run(folder / "scenario.yaml", folder / "again", 4 * seconds, recorded=True)

@@ -14,14 +14,42 @@ import resource
 import sys
 import threading
 import time
+from collections import Counter, defaultdict
 from pathlib import Path
+from typing import Any
 
 from iotledger import _core
+from iotledger.script_objects import Objects
+from iotledger.session import Session
+from iotledger.traces import Traces
 
 DONE, NO_RESULT, ENDLESS, NO_MEMORY = 0, 10, 11, 12  # exit codes; 1 is an exception's
 FACTS = "facts.json"
 MEMORY = 1 << 20  # [KB] that none of the scenarios needs
 ADDRESSES = 8 << 30  # [B] of memory that it may ask for, so that the machine has some left
+
+
+class Witness:
+    """Counts MQTT messages by the trace sources of brokers and clients, of which the balance knows nothing."""
+
+    def __init__(self, run: _core.Run):
+        self._nodes: dict[str, str] = {}  # by client id
+        self._filters: set[str] = set()
+        self._received: defaultdict[str, Counter[int]] = defaultdict(Counter)  # by node and content
+        self._sent: defaultdict[str, Counter[int]] = defaultdict(Counter)  # by client id and content
+        for source, listener in {
+                "MqttClient.Connected": lambda node, said: self._nodes.update({said[0]: node}),
+                "MqttClient.Received": lambda node, said: self._received[node].update([hash((said[0], said[1]))]),
+                "MqttBroker.Subscribed": lambda _, said: self._filters.add(said[1]),
+                "MqttBroker.Delivered": lambda _, said: self._sent[said[0]].update([hash((said[1], said[2]))])}.items():
+            run.listen(source, ["*"], listener)
+
+    def tell(self) -> dict[str, Any]:
+        """What it has seen. Counts are pairs: of all messages, and of different ones."""
+        return {"nodes": {client: node for client, node in self._nodes.items() if not node.startswith("broker")},
+                "filters": sorted(self._filters),
+                **{name: {whose: (own.total(), len(own)) for whose, own in counts.items()}
+                   for name, counts in (("received", self._received), ("sent", self._sent))}}
 
 
 def main() -> int:
@@ -44,7 +72,12 @@ def _run(path: str, out: str, recorded: bool) -> int:
     traces = {"pcap": ["*"] if has_packets else [], "netanim": has_all_packets, "messages": scenario.has("keyVerification"),
               "export_blocks": scenario.has("fabric")}
     try:
-        facts = _core.run(scenario, 1, out, **(traces if recorded else {}))
+        chosen = {**Traces().arguments(), **(traces if recorded else {})}
+        session = Session(scenario, 1, Path(out), chosen, Objects())
+        session.start()
+        witness = Witness(session.run)
+        session.advance()
+        facts = {**session.finish(), "seen": witness.tell()}
     except _core.RunError as error:  # such as a ledger that loses nearly all messages
         print(error, file=sys.stderr)
         return NO_RESULT

@@ -1,0 +1,75 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "message-balance.h"
+
+#include <iterator>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+std::string_view
+MessageFate::GetOutcomeName() const
+{
+    constexpr std::string_view NAMES[]{"ok", "no-subscriber", "in-flight", "lost"};
+    return NAMES[outcome];
+}
+
+std::string_view
+MessageFate::GetCauseName() const
+{
+    static constexpr std::string_view NAMES[]{"",
+                                              "publisher down",
+                                              "broker down",
+                                              "subscriber down",
+                                              "link down",
+                                              "publisher not connected",
+                                              "bridge not connected",
+                                              "subscriber not subscribed",
+                                              "in the crashed publisher",
+                                              "in the crashed broker",
+                                              "in the crashed subscriber",
+                                              "not received by the broker",
+                                              "refused by the broker",
+                                              "denied by access control",
+                                              "dropped by the broker",
+                                              "expired",
+                                              "connection lost",
+                                              "timeout"};
+    static_assert(std::size(NAMES) == static_cast<std::size_t>(LossCause::TIMEOUT) + 1);
+    return NAMES[static_cast<std::size_t>(cause)];
+}
+
+void
+MessageBalance::Add(std::string_view group,
+                    std::string_view subscriber,
+                    MessageFate fate,
+                    std::string_view node,
+                    uint64_t count)
+{
+    if (count > 0)
+    {
+        m_counts[Key(group, subscriber, fate.GetOutcomeName(), fate.GetCauseName(), node)] += count;
+    }
+}
+
+CsvTable
+MessageBalance::MakeTable(uint64_t run) const
+{
+    CsvTable table({"run", "group", "subscriber", "outcome", "cause", "node", "count"});
+    for (const auto& [key, count] : m_counts)
+    {
+        const auto& [group, subscriber, outcome, cause, node] = key;
+        table.Cell(run).Cell(group).Cell(subscriber).Cell(outcome).Cell(cause).Cell(node);
+        table.Cell(count).EndRow();
+    }
+    return table;
+}
+
+} // namespace iotledger
+} // namespace ns3

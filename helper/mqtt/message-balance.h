@@ -1,0 +1,102 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#ifndef MESSAGE_BALANCE_H
+#define MESSAGE_BALANCE_H
+
+#include "ns3/csv-table.h"
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <tuple>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+/// Why a message did not reach a subscriber. doc/balance.rst explains each. @ingroup iot-ledger
+enum class LossCause : uint8_t
+{
+    NONE,
+    PUBLISHER_DOWN,
+    BROKER_DOWN,
+    SUBSCRIBER_DOWN,
+    LINK_DOWN,
+    PUBLISHER_NOT_CONNECTED,
+    BRIDGE_NOT_CONNECTED,
+    SUBSCRIBER_NOT_SUBSCRIBED,
+    IN_CRASHED_PUBLISHER,
+    IN_CRASHED_BROKER,
+    IN_CRASHED_SUBSCRIBER,
+    NOT_RECEIVED,
+    REFUSED,
+    DENIED,
+    DROPPED,
+    EXPIRED,
+    CONNECTION_LOST,
+    TIMEOUT,
+};
+
+/// What became of a message for one subscriber. @ingroup iot-ledger
+struct MessageFate
+{
+    /// From best to worst: of several copies of a message, the best one counts.
+    enum Outcome : uint8_t
+    {
+        DELIVERED,
+        NO_SUBSCRIBER, //!< the broker has it, and no client subscribes to its topic
+        IN_FLIGHT,     //!< at the end of the run
+        LOST,
+    };
+
+    Outcome outcome{IN_FLIGHT};
+    LossCause cause{LossCause::NONE}; //!< of a message in flight: what blocks its way, if anything
+
+    std::string_view GetOutcomeName() const; //!< as the tables have it
+    std::string_view GetCauseName() const;   //!< likewise; empty for NONE
+};
+
+/**
+ * @ingroup iot-ledger
+ * @brief Makes balance.csv, which accounts for every MQTT message of a run, once for each of its
+ * subscribers.
+ *
+ * TelemetryRecorder enters the messages between the nodes of `traffic`, MessageTracker all others.
+ */
+class MessageBalance
+{
+  public:
+    /**
+     * Counts messages.
+     * @param group of their publishers, such as "publisher" or "sensor"
+     * @param subscriber its client id, or the filter of a shared subscription; empty: there is none
+     * @param fate of all of them
+     * @param node the client on whose connection they were lost or are blocked; else empty
+     * @param count how many
+     */
+    void Add(std::string_view group,
+             std::string_view subscriber,
+             MessageFate fate,
+             std::string_view node,
+             uint64_t count);
+
+    CsvTable MakeTable(uint64_t run) const; //!< its rows are sorted by their texts
+
+  private:
+    /// Group, subscriber, outcome, cause and node.
+    using Key =
+        std::tuple<std::string, std::string, std::string_view, std::string_view, std::string>;
+
+    std::map<Key, uint64_t> m_counts;
+};
+
+} // namespace iotledger
+} // namespace ns3
+
+#endif // MESSAGE_BALANCE_H

@@ -1,0 +1,809 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "message-tracker.h"
+
+#include "ns3/direct-simulator.h"
+#include "ns3/mqtt-string.h"
+#include "ns3/prefetch.h"
+#include "ns3/trace-handlers.h"
+
+#include <algorithm>
+#include <unordered_map>
+#include <utility>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+/// A published message, as long as a node holds a copy of it.
+struct MessageTracker::Message
+{
+    MessageTracker* tracker;
+    const Client* publisher{nullptr};
+    Copy* newest{nullptr};  //!< of its copies
+    Copy* oldest{nullptr};  //!< from the publisher; of a retained message, to the subscriber
+    uint32_t held{0};       //!< copies that have handles
+    bool isRepeated{false}; //!< a subscriber may have several copies
+    uint64_t label{0};      //!< see Listener
+    Time sent{};
+    std::string topic{};
+};
+
+class MessageTracker::Copy final : public MqttCopy
+{
+  public:
+    static Copy& Of(const MqttPublish& publish)
+    {
+        return static_cast<Copy&>(*PeekPointer(publish.copy));
+    }
+
+    /// @return a handle; the message is held until all handles of all its copies are gone.
+    Ptr<MqttCopy> Hold()
+    {
+        ++message->held;
+        return this;
+    }
+
+    uint32_t client{0};     //!< at one end of its hop
+    uint32_t subscriber{0}; //!< whom it is for: that client, or one behind its hop
+    uint32_t share{0};      //!< the stand-in of the shared subscription that it is for; 0: none
+    Message* message{nullptr};
+    Copy* older{nullptr};  //!< of the same message, or the next free one
+    Copy* behind{nullptr}; //!< on the connection
+    Time time;             //!< when it entered its hop or was last sent; if delivered, when it was
+    MessageFate fate;      //!< DELIVERED also means that a broker has routed it
+    uint8_t qos{0};
+    bool isToBroker{false};
+    bool isInTransit{false}; //!< its hop ends at a broker or a bridge, not at a subscriber
+    bool wasAbsent{false};   //!< the client was, at `time`
+    bool isOnConnection{false};
+    bool isTimed{false}; //!< its subscriber is
+
+  private:
+    void Take(Step step) override
+    {
+        message->tracker->Take(*this, step);
+    }
+};
+
+/// A client of a broker, or what stands in for a broker or a shared subscription in the tables.
+class MessageTracker::Client final : public MqttClientObserver
+{
+  public:
+    /// The copies that one end of the connection has written and the other has not read.
+    struct Line
+    {
+        Copy* first{nullptr};
+        Copy* last{nullptr};
+        bool isOpen{false}; //!< the other end still reads
+
+        void Push(Copy& copy)
+        {
+            if (isOpen && !std::exchange(copy.isOnConnection, true))
+            {
+                copy.Ref();
+                (first ? last->behind : first) = &copy;
+                last = &copy;
+            }
+        }
+
+        Ptr<MqttCopy> Pop()
+        {
+            Copy* copy = std::exchange(first, first->behind);
+            copy->behind = nullptr;
+            copy->isOnConnection = false;
+            return {copy, false};
+        }
+
+        void Reset(bool opens)
+        {
+            while (first)
+            {
+                Pop();
+            }
+            isOpen = opens;
+        }
+    };
+
+    Client(MessageTracker& owner, std::string clientId)
+        : tracker(owner),
+          id(std::move(clientId))
+    {
+    }
+
+    Ptr<MqttCopy> HandlePublished(const MqttPublish& publish, bool isConnected) override
+    {
+        Message& message = isBridge && publish.copy ? *Copy::Of(publish).message
+                                                    : tracker.AddMessage(*this, publish);
+        Copy& copy = tracker.AddCopy(message, *this, true, publish.qos);
+        copy.wasAbsent = !isConnected;
+        return copy.Hold();
+    }
+
+    Ptr<MqttCopy> HandleRead(const MqttPublish& /* publish */) override
+    {
+        return down.first ? down.Pop() : nullptr;
+    }
+
+    void HandleClosed() override
+    {
+        down.Reset(false);
+    }
+
+    void HandleRequested(const std::string& filter, bool isWanted) override
+    {
+        isWanted ? tracker.m_wanted.Add(number, filter, WantedSubscriptions::State::REQUESTED)
+                 : tracker.m_wanted.Remove(number, filter);
+    }
+
+    // What a delivery needs comes first, in one line of the processor's cache.
+    Line down; //!< from the broker
+    uint32_t number{0};
+    uint32_t group{0};
+    uint32_t broker{0};
+    uint32_t bridged{0}; //!< of a bridge: the broker that it is part of
+    bool isSimulated{false};
+    bool isBridge{false};
+    bool isTimed{false};
+    bool isTelemetry{false};
+    bool hasLeft{false}; //!< by DISCONNECT
+    Line up;
+    MessageTracker& tracker;
+    uint64_t round{0}; //!< the last in which it was taken
+    std::string id;
+    std::string node; //!< empty: it is named as the client
+};
+
+class MessageTracker::Broker final : public MqttBrokerObserver
+{
+  public:
+    Broker(MessageTracker& tracker, uint32_t number, const std::string& name)
+        : own(tracker.AddClient(name, "broker", number)),
+          m_tracker(tracker)
+    {
+    }
+
+    void Watch(const MqttNetwork::Broker& broker)
+    {
+        using Id = const std::string&;
+        broker.program->SetObserver(this);
+        const TraceHandlers handlers(
+            {{"Connected", MakeSink<Id>([this](Id id) {
+                  Client& client = Get(id, "guest");
+                  client.hasLeft = false;
+                  client.up.Reset(true);
+                  client.down.Reset(true);
+              })},
+             {"Disconnected", MakeSink<Id, MqttSessionEnd>([this](Id id, MqttSessionEnd end) {
+                  Client& client = Get(id, "guest");
+                  client.hasLeft = end == MqttSessionEnd::DISCONNECTED;
+                  if (end == MqttSessionEnd::PROTOCOL_ERROR) // as by a packet that is too large
+                  {
+                      MqttCopy::Report(client.up.first, MqttCopy::Step::REFUSED);
+                  }
+                  client.up.Reset(false);
+              })}});
+        handlers.Connect(broker.program);
+    }
+
+    /// @return the client of this id. @param group of a new one
+    Client& Get(const std::string& id, std::string_view group)
+    {
+        if (const auto known = m_byId.find(id); known != m_byId.end())
+        {
+            return *known->second;
+        }
+        Client& client = m_tracker.AddClient(id, group, own.broker);
+        m_byId[client.id] = &client;
+        return client;
+    }
+
+    Ptr<MqttCopy> HandleRead(const MqttSession& from, const MqttPublish& publish) override
+    {
+        // The topic differs if a guest uses the id of a simulated client.
+        auto& up = GetSlot(from).client->up;
+        const bool isKnown = up.first && up.first->message->topic == publish.topic;
+        return isKnown ? up.Pop() : HandleCreated(&from, publish);
+    }
+
+    Ptr<MqttCopy> HandleCreated(const MqttSession* from, const MqttPublish& publish) override
+    {
+        const Client& client = from ? *GetSlot(*from).client : own;
+        Message& message = m_tracker.AddMessage(client, publish);
+        return m_tracker.AddCopy(message, client, true, publish.qos).Hold();
+    }
+
+    void HandleRouting(const MqttPublish& publish) override
+    {
+        Copy& copy = Copy::Of(publish);
+        copy.message->isRepeated |= copy.fate.outcome == MessageFate::DELIVERED;
+        copy.fate = {MessageFate::DELIVERED};
+        m_older = copy.message->newest;
+        ++m_routings;
+    }
+
+    Ptr<MqttCopy> HandleMatched(const MqttPublish& publish,
+                                const MqttSession& to,
+                                uint8_t qos,
+                                std::string_view share) override
+    {
+        Message& message = *Copy::Of(publish).message;
+        Slot& slot = GetSlot(to);
+        Copy& copy = m_tracker.AddCopy(message, *slot.client, false, qos);
+        copy.wasAbsent = to.connection == nullptr;
+        copy.share = share.empty() ? 0 : m_tracker.GetShare(share, own.broker);
+        const bool overlaps = std::exchange(slot.routing, m_routings) == m_routings;
+        message.isRepeated |= overlaps || copy.share != 0; // another member may take it over
+        return copy.Hold();
+    }
+
+    void HandleRouted(const MqttPublish& publish, const std::string& except) override
+    {
+        if (!m_tracker.m_wanted.AreAllGranted())
+        {
+            m_tracker.AddMissed(Copy::Of(publish), own.broker, m_older, except);
+        }
+    }
+
+    Ptr<MqttCopy> HandleRetained(const MqttPublish& publish,
+                                 const MqttSession& to,
+                                 uint8_t qos) override
+    {
+        Message& message = m_tracker.AddMessage(*Copy::Of(publish).message->publisher, publish);
+        return m_tracker.AddCopy(message, *GetSlot(to).client, false, qos).Hold();
+    }
+
+    void HandleSubscription(const MqttSession& session,
+                            const std::string& filter,
+                            bool exists) override
+    {
+        const uint32_t client = GetSlot(session).client->number;
+        exists ? m_tracker.m_wanted.Add(client, filter, WantedSubscriptions::State::GRANTED)
+               : m_tracker.m_wanted.Remove(client, filter);
+    }
+
+    void HandleEnded(const MqttSession& session) override
+    {
+        // Nobody knows whether a guest will come back.
+        const Client& client = *std::exchange(GetSlot(session).client, nullptr);
+        m_tracker.m_wanted.End(client.number, client.isSimulated && !client.hasLeft);
+    }
+
+    const Client& own; //!< publishes the messages of the broker and its plug-ins
+
+  private:
+    /// What saves looking up a session's client for each message.
+    struct Slot
+    {
+        Client* client{nullptr};
+        uint64_t routing{0}; //!< the last that it has matched in
+    };
+
+    Slot& GetSlot(const MqttSession& session)
+    {
+        if (session.id.slot >= m_slots.size())
+        {
+            m_slots.resize(session.id.slot + std::size_t{1});
+        }
+        Slot& slot = m_slots[session.id.slot];
+        if (!slot.client)
+        {
+            slot.client = &Get(session.clientId, "guest");
+        }
+        return slot;
+    }
+
+    MessageTracker& m_tracker;
+    std::unordered_map<std::string_view, Client*> m_byId; //!< never iterated
+    std::vector<Slot> m_slots;
+    uint64_t m_routings{0};
+    const Copy* m_older{nullptr}; //!< the newest copy of the message from before its routing
+};
+
+MessageTracker::MessageTracker(uint64_t run, const MqttNetwork& mqtt, const NodeOutages& outages)
+    : m_run(run),
+      m_outages(outages),
+      m_deliveries({"run",
+                    "publisher",
+                    "group",
+                    "subscriber",
+                    "topic",
+                    "sent_s",
+                    "latency_s",
+                    "outcome",
+                    "cause"})
+{
+    AddClient("", "", 0);
+    for (const auto& broker : mqtt.GetBrokers())
+    {
+        const auto number = static_cast<uint32_t>(m_brokers.size());
+        m_brokers.push_back(std::make_unique<Broker>(*this, number, broker.environment.name));
+        m_brokers.back()->Watch(broker);
+        if (!broker.toFirst)
+        {
+            continue;
+        }
+        Watch(*broker.toFirst->GetClient(), broker.bridge);
+        Client& bridge = GetClient(*broker.toFirst->GetClient());
+        bridge.isBridge = true;
+        bridge.bridged = number;
+        m_wanted.Add(bridge.number, "#", WantedSubscriptions::State::LAPSED);
+        const auto discard = [&bridge](const MqttPublish& publish, MqttReasonCode why) {
+            const bool isFull = why == MqttReasonCode::QUOTA_EXCEEDED;
+            const auto copy = bridge.HandlePublished(publish, isFull);
+            MqttCopy::Report(isFull ? copy : nullptr, MqttCopy::Step::DROPPED);
+        };
+        broker.toFirst->TraceConnectWithoutContext(
+            "Discarded",
+            MakeSink<const MqttPublish&, MqttReasonCode>(discard));
+    }
+}
+
+MessageTracker::~MessageTracker() = default;
+
+void
+MessageTracker::Watch(MqttClient& client, const MqttNetwork::Environment& environment)
+{
+    const std::string& id = client.GetClientId();
+    const auto group = std::string_view(id).substr(0, id.find_first_of("0123456789"));
+    Client& own = m_brokers[environment.broker]->Get(id, group);
+    own.isSimulated = true;
+    own.node = environment.name == id ? "" : environment.name;
+    client.SetObserver(&own);
+}
+
+void
+MessageTracker::SetTimed(const MqttClient& client)
+{
+    GetClient(client).isTimed = true;
+}
+
+void
+MessageTracker::SetTelemetry(const MqttClient& client, const std::vector<std::string>& filters)
+{
+    Client& own = GetClient(client);
+    own.isTelemetry = true;
+    for (const auto& filter : filters)
+    {
+        m_wanted.Add(own.number, filter, WantedSubscriptions::State::LAPSED);
+        if (IsMarkedAsShared(filter))
+        {
+            m_clients[GetShare(filter, own.broker)]->isTelemetry = true;
+        }
+    }
+}
+
+void
+MessageTracker::SetListener(Listener listener)
+{
+    m_listener = std::move(listener);
+}
+
+void
+MessageTracker::GiveUpTelemetry()
+{
+    m_hasGivenUp = true;
+}
+
+void
+MessageTracker::Finish(MessageBalance& balance)
+{
+    std::vector<Message*> open;
+    for (const auto& message : m_messages)
+    {
+        if (message->held > 0)
+        {
+            open.push_back(message.get());
+        }
+    }
+    std::stable_sort(open.begin(), open.end(), [](const Message* a, const Message* b) {
+        return a->sent < b->sent;
+    });
+    for (Message* message : open)
+    {
+        for (Copy* copy = message->newest; copy; copy = copy->older)
+        {
+            if (copy->fate.outcome == MessageFate::IN_FLIGHT)
+            {
+                const Client& client = *m_clients[copy->client];
+                const bool isAbsent = !client.up.isOpen || !client.down.isOpen;
+                copy->fate.cause =
+                    m_outages.FindObstacle(GetHop(client, copy->isToBroker), GetNow(), isAbsent);
+            }
+        }
+        Settle(*message);
+    }
+    Stop();
+    for (std::size_t group = 0; group < m_groups.size(); ++group)
+    {
+        for (std::size_t client = 0; client < m_delivered[group].size(); ++client)
+        {
+            balance.Add(m_groups[group],
+                        m_clients[client]->id,
+                        {client == 0 ? MessageFate::NO_SUBSCRIBER : MessageFate::DELIVERED},
+                        "",
+                        m_delivered[group][client]);
+        }
+    }
+    for (const auto& [account, count] : m_undelivered)
+    {
+        const auto [group, subscriber, node, outcome, cause] = account;
+        balance.Add(m_groups[group],
+                    m_clients[subscriber]->id,
+                    {outcome, cause},
+                    m_clients[node]->id,
+                    count);
+    }
+}
+
+void
+MessageTracker::Stop()
+{
+    if (std::exchange(m_isStopped, true))
+    {
+        return;
+    }
+    for (const auto& message : m_messages)
+    {
+        if (message->held > 0)
+        {
+            Ref(); // until Release, as AddMessage does from now on
+        }
+    }
+    for (const auto& client : m_clients)
+    {
+        client->up.Reset(false);
+        client->down.Reset(false);
+    }
+}
+
+const CsvTable&
+MessageTracker::GetDeliveries() const
+{
+    return m_deliveries;
+}
+
+MessageTracker::Client&
+MessageTracker::AddClient(const std::string& id, std::string_view group, uint32_t broker)
+{
+    Client& client = *m_clients.emplace_back(std::make_unique<Client>(*this, id));
+    client.number = static_cast<uint32_t>(m_clients.size() - 1);
+    client.broker = broker;
+    client.group = std::find(m_groups.begin(), m_groups.end(), group) - m_groups.begin();
+    if (client.group == m_groups.size())
+    {
+        m_groups.emplace_back(group);
+        m_delivered.emplace_back();
+    }
+    return client;
+}
+
+MessageTracker::Client&
+MessageTracker::GetClient(const MqttClient& client)
+{
+    return static_cast<Client&>(*client.GetObserver());
+}
+
+uint32_t
+MessageTracker::GetShare(std::string_view filter, uint32_t broker)
+{
+    return m_brokers[broker]->Get(std::string(filter), "").number;
+}
+
+MessageTracker::Message&
+MessageTracker::AddMessage(const Client& publisher, const MqttPublish& publish)
+{
+    if (m_freeMessages.empty())
+    {
+        m_freeMessages.push_back(
+            m_messages.emplace_back(std::make_unique<Message>(Message{this})).get());
+    }
+    Message& message = *m_freeMessages.back();
+    m_freeMessages.pop_back();
+    message.publisher = &publisher;
+    message.isRepeated = false;
+    message.label = publisher.isTelemetry ? publish.payload.GetInteger<uint64_t>(0) : 0;
+    message.sent = GetNow();
+    message.topic = publish.topic;
+    if (m_isStopped)
+    {
+        Ref();
+    }
+    return message;
+}
+
+MessageTracker::Copy&
+MessageTracker::AddCopy(Message& message, const Client& client, bool isToBroker, uint8_t qos)
+{
+    if (!m_freeCopies)
+    {
+        constexpr std::size_t AT_ONCE = 256;
+        Copy* block = m_copies.emplace_back(std::make_unique<Copy[]>(AT_ONCE)).get();
+        for (std::size_t i = AT_ONCE; i > 0; --i)
+        {
+            block[i - 1].older = std::exchange(m_freeCopies, &block[i - 1]);
+        }
+    }
+    Copy& copy = *std::exchange(m_freeCopies, m_freeCopies->older);
+    Prefetch(m_freeCopies);
+    copy.client = client.number;
+    copy.isInTransit = isToBroker || client.isBridge;
+    copy.subscriber = copy.isInTransit ? 0 : client.number;
+    copy.share = 0;
+    copy.message = &message;
+    copy.older = std::exchange(message.newest, &copy);
+    message.oldest = copy.older ? message.oldest : &copy;
+    copy.isTimed = client.isTimed;
+    copy.time = GetNow();
+    copy.fate = {};
+    copy.qos = qos;
+    copy.isToBroker = isToBroker;
+    copy.wasAbsent = false;
+    return copy;
+}
+
+void
+MessageTracker::Take(Copy& copy, MqttCopy::Step step)
+{
+    using Step = MqttCopy::Step;
+    const bool isOpen = copy.fate.outcome != MessageFate::DELIVERED;
+    const auto end = [&copy, isOpen](MessageFate fate) {
+        if (isOpen)
+        {
+            copy.fate = fate;
+            copy.time = GetNow();
+        }
+    };
+    switch (step)
+    {
+    case Step::SENT: {
+        Client& client = *m_clients[copy.client];
+        if (isOpen)
+        {
+            copy.time = GetNow();
+            copy.wasAbsent = false;
+        }
+        client.isSimulated ? (copy.isToBroker ? client.up : client.down).Push(copy)
+                           : end({MessageFate::DELIVERED});
+        return;
+    }
+    case Step::RECEIVED:
+        return copy.isInTransit ? void() : end({MessageFate::DELIVERED}); // a broker routes it next
+    case Step::REFUSED:
+        return end({MessageFate::LOST, LossCause::REFUSED});
+    case Step::DENIED:
+        return end({MessageFate::LOST, LossCause::DENIED});
+    case Step::DROPPED:
+        return end({MessageFate::LOST, LossCause::DROPPED});
+    case Step::EXPIRED:
+        return end({MessageFate::LOST, LossCause::EXPIRED});
+    case Step::RELEASED:
+        return Release(copy);
+    }
+}
+
+void
+MessageTracker::Release(Copy& copy)
+{
+    Message& message = *copy.message;
+    if (m_isStopped)
+    {
+        if (--message.held == 0)
+        {
+            Unref(); // may delete this
+        }
+        return;
+    }
+    if (copy.fate.outcome == MessageFate::IN_FLIGHT)
+    {
+        copy.fate = {MessageFate::LOST, FindCause(copy, LossCause::CONNECTION_LOST)};
+    }
+    if (--message.held > 0)
+    {
+        return;
+    }
+    Settle(message);
+    message.oldest->older = std::exchange(m_freeCopies, std::exchange(message.newest, nullptr));
+    m_freeMessages.push_back(&message);
+}
+
+NodeOutages::Hop
+MessageTracker::GetHop(const Client& client, bool isToBroker) const
+{
+    return {client.node.empty() ? client.id : client.node,
+            m_brokers[client.broker]->own.id,
+            isToBroker,
+            client.isBridge};
+}
+
+LossCause
+MessageTracker::FindCause(const Copy& copy, LossCause otherwise) const
+{
+    const auto hop = GetHop(*m_clients[copy.client], copy.isToBroker);
+    const LossCause cause = m_outages.FindCause(hop, copy.time, copy.wasAbsent, copy.qos > 0);
+    return cause == LossCause::NONE ? otherwise : cause;
+}
+
+void
+MessageTracker::AddMissed(const Copy& routed,
+                          uint32_t broker,
+                          const Copy* older,
+                          const std::string& except)
+{
+    using State = WantedSubscriptions::State;
+    Message& message = *routed.message;
+    ++m_round;
+    for (const Copy* made = message.newest; made != older; made = made->older)
+    {
+        m_clients[made->share != 0 ? made->share : made->client]->round = m_round;
+    }
+    for (const auto* subscription : m_wanted.Find(message.topic))
+    {
+        const Client& client = *m_clients[subscription->client];
+        const bool isEcho = client.isBridge && client.number == routed.client;
+        if (subscription->state == State::GRANTED || client.broker != broker || isEcho ||
+            client.id == except)
+        {
+            continue;
+        }
+        // A first SUBSCRIBE that nothing holds up is just later than the message.
+        const auto hop = GetHop(client, false);
+        if (subscription->state == State::REQUESTED &&
+            m_outages.FindObstacle(hop, GetNow(), !client.down.isOpen) == LossCause::NONE)
+        {
+            continue;
+        }
+        if (Copy* missed = AddOwed(message, *subscription))
+        {
+            missed->fate = {MessageFate::LOST, m_outages.FindObstacle(hop, GetNow(), true)};
+        }
+    }
+}
+
+void
+MessageTracker::AddStranded(const Copy& stuck)
+{
+    Message& message = *stuck.message;
+    const Client& sender = *m_clients[stuck.client];
+    const auto isBehind = [&](const Client& client) {
+        if (sender.isBridge)
+        {
+            return (client.broker == sender.bridged) != stuck.isToBroker;
+        }
+        return client.broker == sender.broker || message.topic.front() != '$'; // MQTT 5.0, 4.7.2
+    };
+    ++m_round;
+    for (const auto* subscription : m_wanted.Find(message.topic))
+    {
+        const Client& client = *m_clients[subscription->client];
+        Copy* copy =
+            !client.isBridge && isBehind(client) ? AddOwed(message, *subscription) : nullptr;
+        if (copy)
+        {
+            copy->client = stuck.client;
+            copy->isToBroker = stuck.isToBroker;
+            copy->time = stuck.time;
+            copy->wasAbsent = stuck.wasAbsent;
+            copy->qos = stuck.qos;
+            copy->fate = stuck.fate;
+        }
+    }
+}
+
+MessageTracker::Copy*
+MessageTracker::AddOwed(Message& message, const WantedSubscriptions::Subscription& subscription)
+{
+    const Client& client = *m_clients[subscription.client];
+    const uint32_t share =
+        IsMarkedAsShared(subscription.filter) ? GetShare(subscription.filter, client.broker) : 0;
+    const uint32_t subscriber = share != 0 ? share : client.number;
+    if (std::exchange(m_clients[subscriber]->round, m_round) == m_round)
+    {
+        return nullptr;
+    }
+    Copy& copy = AddCopy(message, client, false, 0);
+    copy.share = share;
+    copy.subscriber = copy.isInTransit ? 0 : subscriber;
+    return &copy;
+}
+
+void
+MessageTracker::Settle(Message& message)
+{
+    bool hasSubscriber = false;
+    std::vector<const Copy*> rivals;
+    // AddStranded adds newer copies, which the next round takes.
+    for (const Copy* done = nullptr; done != message.newest;)
+    {
+        const Copy* begin = message.newest;
+        for (const Copy* copy = begin; copy != done; copy = copy->older)
+        {
+            if (!copy->isInTransit)
+            {
+                hasSubscriber = true;
+                message.isRepeated ? rivals.push_back(copy) : Count(message, *copy);
+            }
+            else if (copy->fate.outcome != MessageFate::DELIVERED)
+            {
+                AddStranded(*copy);
+            }
+        }
+        done = begin;
+    }
+    if (!hasSubscriber && message.oldest->isToBroker)
+    {
+        Count(message, *message.oldest);
+    }
+    if (rivals.empty())
+    {
+        return;
+    }
+    const auto owner = [](const Copy* copy) {
+        return copy->share ? copy->share : copy->subscriber;
+    };
+    const auto rank = [&owner](const Copy* copy) { // the first receipt, or else the last loss
+        const bool isDelivered = copy->fate.outcome == MessageFate::DELIVERED;
+        return std::tuple(owner(copy), copy->fate.outcome, isDelivered ? copy->time : Time());
+    };
+    std::stable_sort(rivals.begin(), rivals.end(), [&rank](const Copy* a, const Copy* b) {
+        return rank(a) < rank(b);
+    });
+    for (std::size_t i = 0; i < rivals.size(); ++i)
+    {
+        if (i == 0 || owner(rivals[i]) != owner(rivals[i - 1]))
+        {
+            Count(message, *rivals[i]);
+        }
+    }
+}
+
+void
+MessageTracker::Count(const Message& message, const Copy& copy)
+{
+    const Client& publisher = *message.publisher;
+    const Client& subscriber = *m_clients[copy.subscriber];
+    const bool isDelivered = copy.fate.outcome == MessageFate::DELIVERED;
+    const uint32_t node = copy.fate.cause == LossCause::NONE ? 0 : copy.client;
+    if (publisher.isTelemetry && subscriber.isTelemetry)
+    {
+        if (copy.fate.outcome == MessageFate::IN_FLIGHT && m_hasGivenUp)
+        {
+            const MessageFate fate{MessageFate::LOST, FindCause(copy, LossCause::TIMEOUT)};
+            m_listener(message.label, subscriber.id, fate, m_clients[copy.client]->id);
+        }
+        else if (!isDelivered)
+        {
+            m_listener(message.label, subscriber.id, copy.fate, m_clients[node]->id);
+        }
+        return;
+    }
+    if (isDelivered)
+    {
+        auto& counts = m_delivered[publisher.group];
+        if (copy.subscriber >= counts.size())
+        {
+            counts.resize(copy.subscriber + std::size_t{1});
+        }
+        ++counts[copy.subscriber];
+    }
+    else
+    {
+        ++m_undelivered
+            [{publisher.group, copy.subscriber, node, copy.fate.outcome, copy.fate.cause}];
+    }
+    if (copy.subscriber != 0 && (publisher.isTimed || copy.isTimed))
+    {
+        m_deliveries.Cell(m_run).Cell(publisher.id).Cell(m_groups[publisher.group]);
+        m_deliveries.Cell(subscriber.id).Cell(message.topic).Cell(message.sent);
+        isDelivered ? m_deliveries.Cell(copy.time - message.sent) : m_deliveries.Cell("");
+        m_deliveries.Cell(copy.fate.GetOutcomeName()).Cell(copy.fate.GetCauseName()).EndRow();
+    }
+}
+
+} // namespace iotledger
+} // namespace ns3

@@ -1,0 +1,137 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#ifndef MESSAGE_TRACKER_H
+#define MESSAGE_TRACKER_H
+
+#include "ns3/csv-table.h"
+#include "ns3/message-balance.h"
+#include "ns3/mqtt-network.h"
+#include "ns3/node-outages.h"
+#include "ns3/simple-ref-count.h"
+#include "ns3/wanted-subscriptions.h"
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <vector>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+/**
+ * @ingroup iot-ledger
+ * @brief Follows every MQTT message from its publisher to each subscriber, whatever its payload.
+ *
+ * A message travels as copies, one for each hop (see MqttCopy). A connection keeps the order of its
+ * packets, so the n-th PUBLISH that one end reads is the n-th that the other end wrote. A copy that
+ * is gone before the end of its hop is lost for all subscribers behind that hop. When the last copy
+ * of a message is gone, the best fate for each subscriber enters the balance. So memory is needed
+ * only for messages that some node still holds.
+ *
+ * A client that is not simulated, such as a guest of `serve`, is seen only by its broker. Its
+ * messages begin when the broker reads them, and are delivered when the broker sends them.
+ *
+ * Messages from or to a timed client also get a row each in deliveries.csv. The class only
+ * observes.
+ */
+class MessageTracker : public SimpleRefCount<MessageTracker>
+{
+  public:
+    /// Hears of a message between two clients of `traffic` that was not delivered.
+    /// @param label the first 8 B of its payload @param node see MessageBalance::Add
+    using Listener = std::function<void(uint64_t label,
+                                        const std::string& subscriber,
+                                        MessageFate fate,
+                                        const std::string& node)>;
+
+    /// Begins to observe the brokers of @p mqtt, which are installed. @param outages outlives this
+    MessageTracker(uint64_t run, const MqttNetwork& mqtt, const NodeOutages& outages);
+    ~MessageTracker();
+
+    /// Observes a client that has its id and has not started.
+    void Watch(MqttClient& client, const MqttNetwork::Environment& environment);
+
+    void SetTimed(const MqttClient& client); //!< @param client is watched
+
+    /// Marks a watched client as one of `traffic`. Messages between such clients go to the
+    /// listener, and not into the balance. @param filters that it wants for the whole run
+    void SetTelemetry(const MqttClient& client, const std::vector<std::string>& filters);
+    void SetListener(Listener listener);
+    void GiveUpTelemetry(); //!< has such messages count as lost if they are in flight at the end
+
+    void Finish(MessageBalance& balance); //!< enters all messages; the run is over
+    void Stop(); //!< observes no more. Call it before letting go: handles may outlive the run
+
+    const CsvTable& GetDeliveries() const;
+
+  private:
+    class Broker;
+    class Client;
+    class Copy;
+    struct Message;
+
+    /// Group, subscriber, node, outcome and cause.
+    using Account = std::tuple<uint32_t, uint32_t, uint32_t, MessageFate::Outcome, LossCause>;
+
+    Client& AddClient(const std::string& id, std::string_view group, uint32_t broker);
+    Client& GetClient(const MqttClient& client);
+    uint32_t GetShare(std::string_view filter, uint32_t broker); //!< @return its stand-in client
+
+    Message& AddMessage(const Client& publisher, const MqttPublish& publish);
+    Copy& AddCopy(Message& message, const Client& client, bool isToBroker, uint8_t qos);
+    void Take(Copy& copy, MqttCopy::Step step);
+    void Release(Copy& copy);
+
+    NodeOutages::Hop GetHop(const Client& client, bool isToBroker) const;
+    LossCause FindCause(const Copy& copy, LossCause otherwise) const;
+
+    /// Adds lost copies for the subscribers at @p broker that it has made none for.
+    /// @param older the newest copy from before the routing
+    void AddMissed(const Copy& routed,
+                   uint32_t broker,
+                   const Copy* older,
+                   const std::string& except);
+    void AddStranded(const Copy& stuck); //!< adds copies of its fate for subscribers behind its hop
+
+    /// Adds a copy that is never sent. @return null if it has done so since m_round was raised
+    Copy* AddOwed(Message& message, const WantedSubscriptions::Subscription& subscription);
+
+    void Settle(Message& message); //!< counts a message whose copies all have their fates
+    void Count(const Message& message, const Copy& copy);
+
+    uint64_t m_run;
+    const NodeOutages& m_outages;
+    std::vector<std::unique_ptr<Broker>> m_brokers;
+    std::vector<std::unique_ptr<Client>> m_clients; //!< the first stands for no subscriber
+    std::vector<std::string> m_groups;
+    WantedSubscriptions m_wanted;
+    uint64_t m_round{0}; //!< of a search for subscribers, in which each is taken once
+
+    // Messages and copies are reused, as allocating them would take longer than following them.
+    std::vector<std::unique_ptr<Message>> m_messages;
+    std::vector<std::unique_ptr<Copy[]>> m_copies;
+    std::vector<Message*> m_freeMessages;
+    Copy* m_freeCopies{nullptr};
+
+    std::vector<std::vector<uint64_t>> m_delivered; //!< by group and subscriber
+    std::map<Account, uint64_t> m_undelivered;
+    CsvTable m_deliveries;
+    Listener m_listener;
+    bool m_hasGivenUp{false};
+    bool m_isStopped{false};
+};
+
+} // namespace iotledger
+} // namespace ns3
+
+#endif // MESSAGE_TRACKER_H

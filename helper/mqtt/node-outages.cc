@@ -1,0 +1,153 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "node-outages.h"
+
+#include "ns3/fault-schedule.h"
+#include "ns3/simulator.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+namespace
+{
+
+/// [s] that TCP (Linux, TCP_RTO_MAX) and, by default, a client wait at most until they try again.
+constexpr int64_t LONGEST_BACKOFF = 120;
+
+/// One end of a hop, and the causes of losses there.
+struct HopEnd
+{
+    const std::string& node;
+    LossCause down;    //!< messages came while it was down
+    LossCause crashed; //!< it had them, or they were under way to it, when it crashed
+};
+
+/// @return the sending and the receiving end of @p hop.
+std::array<HopEnd, 2>
+GetEnds(const NodeOutages::Hop& hop)
+{
+    using C = LossCause;
+    const HopEnd broker{hop.broker, C::BROKER_DOWN, C::IN_CRASHED_BROKER};
+    const HopEnd bridge{hop.client, C::BROKER_DOWN, C::IN_CRASHED_BROKER};
+    const HopEnd publisher{hop.client, C::PUBLISHER_DOWN, C::IN_CRASHED_PUBLISHER};
+    const HopEnd subscriber{hop.client, C::SUBSCRIBER_DOWN, C::IN_CRASHED_SUBSCRIBER};
+    return hop.isToBroker ? std::array{hop.isBridge ? bridge : publisher, broker}
+                          : std::array{broker, hop.isBridge ? bridge : subscriber};
+}
+
+/// @return the cause of losses while the client of @p hop runs, but is absent from its broker.
+LossCause
+GetAbsence(const NodeOutages::Hop& hop)
+{
+    if (hop.isBridge)
+    {
+        return LossCause::BRIDGE_NOT_CONNECTED;
+    }
+    return hop.isToBroker ? LossCause::PUBLISHER_NOT_CONNECTED
+                          : LossCause::SUBSCRIBER_NOT_SUBSCRIBED;
+}
+
+} // namespace
+
+void
+NodeOutages::Watch(FaultSchedule& faults)
+{
+    faults.Watch([this](const NodeFault& fault, bool begins) {
+        const bool isCrash = fault.type == "crash";
+        if (!isCrash && fault.type != "link-down")
+        {
+            return;
+        }
+        auto& outages = m_outages[fault.node];
+        const auto open = std::find_if(outages.begin(), outages.end(), [&](const Outage& outage) {
+            return outage.isCrash == isCrash && outage.faults > 0;
+        });
+        if (open == outages.end())
+        {
+            outages.push_back({isCrash, Simulator::Now(), Time::Max()});
+        }
+        else if (begins)
+        {
+            ++open->faults;
+        }
+        else if (--open->faults == 0)
+        {
+            open->end = Simulator::Now();
+        }
+    });
+}
+
+const std::vector<NodeOutages::Outage>&
+NodeOutages::Get(const std::string& node) const
+{
+    static const std::vector<Outage> none;
+    const auto found = m_outages.find(node);
+    return found == m_outages.end() ? none : found->second;
+}
+
+LossCause
+NodeOutages::FindObstacle(const Hop& hop, Time time, bool isAbsent) const
+{
+    LossCause obstacle = isAbsent ? GetAbsence(hop) : LossCause::NONE;
+    for (const HopEnd& end : GetEnds(hop))
+    {
+        for (const Outage& outage : Get(end.node))
+        {
+            if (outage.begin <= time && time < outage.end)
+            {
+                if (outage.isCrash)
+                {
+                    return end.down;
+                }
+                obstacle = LossCause::LINK_DOWN;
+            }
+        }
+    }
+    return obstacle;
+}
+
+LossCause
+NodeOutages::FindCause(const Hop& hop, Time entered, bool wasAbsent, bool waits) const
+{
+    const auto ends = GetEnds(hop);
+    if (const LossCause cause = FindObstacle(hop, entered, wasAbsent); cause != LossCause::NONE)
+    {
+        const auto& own = Get(ends[0].node);
+        const bool hasCrashed = std::any_of(own.begin(), own.end(), [&](const Outage& outage) {
+            return outage.isCrash && outage.begin > entered && outage.begin == Simulator::Now();
+        });
+        return waits && hasCrashed ? ends[0].crashed : cause;
+    }
+    // The first outage since, or else the last one before: the connection may not have recovered.
+    LossCause cause = LossCause::NONE;
+    std::pair nearest{true, Time::Max()}; // whether it was before, and how far away
+    for (const HopEnd& end : ends)
+    {
+        for (const Outage& outage : Get(end.node))
+        {
+            const bool isLater = outage.begin >= entered;
+            const Time distance = isLater ? outage.begin - entered : entered - outage.end;
+            if (std::pair(!isLater, distance) < nearest &&
+                (isLater || distance < Seconds(LONGEST_BACKOFF)))
+            {
+                nearest = {!isLater, distance};
+                const LossCause ofCrash = isLater ? end.crashed : GetAbsence(hop);
+                cause = outage.isCrash ? ofCrash : LossCause::LINK_DOWN;
+            }
+        }
+    }
+    return cause;
+}
+
+} // namespace iotledger
+} // namespace ns3

@@ -1,0 +1,81 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Whether the message balance adds up, judged by what brokers sent and what clients and programs received."""
+
+from __future__ import annotations
+
+from collections import Counter
+from typing import Any, Iterator, Mapping, Sequence
+
+Rows = Sequence[Mapping[str, str]]
+OUTCOMES = ("ok", "lost", "in-flight", "no-subscriber")
+
+
+def find_faults(tables: Mapping[str, Rows], seen: Mapping[str, Any] | None, is_calm: bool) -> Iterator[str]:
+    """@param tables by name @param seen what `worker.Witness` has counted, if it has
+    @param is_calm whether nothing in the scenario can make a message fail
+    """
+    rows = tables["balance"]
+    for row in rows:
+        if row["outcome"] not in OUTCOMES or int(row["count"]) < 1:
+            yield f"balance.csv: no such outcome or count: {row}"
+        if row["outcome"] != "in-flight" and (row["outcome"] == "lost") != bool(row["cause"] and row["node"]):
+            yield f"balance.csv: a loss has no cause, or a cause no loss: {row}"
+        if is_calm and row["outcome"] == "lost":
+            yield f"balance.csv: lost, though nothing disturbs it: {row}"
+    yield from _check_rows(tables)
+    yield from _check_programs(tables)
+    if seen:
+        yield from _check_clients(rows, seen)
+
+
+def _count(rows: Rows, *columns: str) -> Counter[tuple[str, ...]]:
+    counts: Counter[tuple[str, ...]] = Counter()
+    for row in rows:
+        counts[tuple(row[column] for column in columns)] += int(row.get("count", 1))
+    return counts
+
+
+def _check_rows(tables: Mapping[str, Rows]) -> Iterator[str]:
+    """The tables with a row for each message say what the balance says."""
+    columns = ("group", "subscriber", "outcome", "cause")
+    listed = _count([*tables.get("deliveries", ()), *({**row, "group": "publisher", "subscriber": row["receiver"]}
+                                                      for row in tables.get("telemetry", ()))], *columns)
+    groups = {group for group, *_ in listed}
+    counted = _count([row for row in tables["balance"] if row["group"] in groups and row["subscriber"]
+                      and not row["subscriber"].startswith("attacker")], *columns)
+    for key in sorted((listed - counted) + (counted - listed)):
+        if key[0] in ("publisher", "talker"):  # of the others, only a part has rows
+            yield f"balance.csv: not as the rows of the messages: {counted[key]} against {listed[key]} of {key}"
+
+
+def _check_programs(tables: Mapping[str, Rows]) -> Iterator[str]:
+    """What a talker published is accounted for, and a listener's program has got what was delivered."""
+    published = tables.get("publishes", ())
+    accounted = _count(tables["balance"], "group")["talker",]
+    if accounted < len(published):
+        yield f"balance.csv: messages are missing: {accounted} of {len(published)} that were published"
+    delivered = _count(tables["balance"], "subscriber", "outcome")
+    for (node,), got in _count([row for row in tables.get("devices", ()) if row.get("got")], "node").items():
+        if got and not delivered[node, "ok"]:
+            yield f"balance.csv: nothing is delivered, but a program has got messages: {node}, {got}"
+
+
+def _check_clients(rows: Rows, seen: Mapping[str, Any]) -> Iterator[str]:
+    """Duplicates count once in the balance, and equal payloads once among the different ones: so these are bounds."""
+    if any(row["subscriber"].startswith("$share/") and row["outcome"] == "ok" for row in rows):
+        return  # telemetry counts the members of a shared subscription as one
+    delivered: Counter[str] = Counter()
+    accounted: Counter[str] = Counter()
+    for row in rows:
+        accounted[row["subscriber"]] += int(row["count"])
+        delivered[seen["nodes"].get(row["subscriber"])] += int(row["count"]) * (row["outcome"] == "ok")
+    for node in set(seen["nodes"].values()):
+        most, least = seen["received"].get(node, (0, 0))
+        if not least <= delivered[node] <= most:
+            yield f"balance.csv: not what a client received: {node}, {delivered[node]} against {least} to {most}"
+    has_shares = any(name.startswith("$share/") for name in seen["filters"])  # another member may take one over
+    for client, (_, least) in seen["sent"].items():
+        if accounted[client] < least and not has_shares and not client.startswith("broker"):
+            yield f"balance.csv: less than a broker sent: {client}, {accounted[client]} against {least}"

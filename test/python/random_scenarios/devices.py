@@ -1,0 +1,48 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Random scenarios of programmed devices that publish and subscribe, alone or beside telemetry."""
+
+from __future__ import annotations
+
+import random
+from pathlib import Path
+from typing import Any
+
+from .draw import Draw
+from .traffic import FILTERS
+
+PROGRAMS = Path(__file__).with_name("random_programs.py")
+TOPICS = ("plant/hall", "alarm", "nobody/subscribes")
+
+
+class DeviceDraw(Draw):
+    """The groups talker and listener, often with outages, bridges and short queues."""
+
+    def __init__(self, source: random.Random):
+        self.source = source
+        duration = source.choice((2, 20, 200))  # [s]
+        base: dict[str, Any] = {
+            "timeLimit": "2000s", "devices.duration": f"{duration}s",
+            "devices.talker": self._group("talker", topic=source.choice(TOPICS), retain=self.chance(0.2),
+                                          interval=duration / source.randint(2, 20), burst=source.choice((1, 1, 30)),
+                                          is_numbered=self.chance(0.5)),
+            "devices.listener": self._group("listener", topics=self.some(list(FILTERS))[:2])}
+        nodes = ["broker", "broker*", "talker1", "listener1", "listener*"]
+        if self.chance(0.3):
+            base |= {"traffic.duration": f"{duration}s",
+                     "traffic.publishers": [{"topic": "plant/{node}", "interval": f"{duration * 100}ms", "count": 2}]}
+            nodes += ["publisher1", "subscriber1"]
+        super().__init__(source, base)
+        for key, value in (("mqtt.bridgedBrokers", source.randint(1, 3)), ("mqtt.maxQueuedMessages", 5),
+                           ("mqtt.keepAlive", "2s")):
+            if self.chance(0.3):
+                self.set(key, value)
+        structures = self.structures(["broker", "talker", "listener"], nodes)
+        if self.chance(0.6):
+            self.set("faults", structures.pop("faults")())
+        self.set_some(structures)
+
+    def _group(self, program: str, **parameters: Any) -> dict[str, Any]:
+        return {"program": f"{PROGRAMS.stem}:{program}", "count": self.source.randint(1, 3),
+                "lastingSession": self.chance(0.5), "parameters": {"qos": self.source.randint(0, 2), **parameters}}

@@ -1,0 +1,24 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The programs of the devices in random scenarios. A copy of this file lies beside each such scenario."""
+
+
+async def talker(node, topic, qos, interval, burst, retain, is_numbered):
+    """Publishes in bursts, without waiting for the outcome."""
+    number = 0
+    while True:
+        await node.sleep(interval)
+        for _ in range(burst):
+            number += 1
+            payload = f"{node.name} {node.restarts} {number}" if is_numbered else "the same"
+            node.publish(topic, payload, qos, retain=retain)
+
+
+async def listener(node, topics, qos):
+    """Records when it has its subscriptions, and each message."""
+    for topic in topics:
+        await node.subscribe(topic, qos)
+    node.record(subscribed=1)
+    while await node.receive():
+        node.record(got=1)
