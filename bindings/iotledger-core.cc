@@ -32,6 +32,16 @@ using namespace ns3::iotledger;
 namespace
 {
 
+/// Any thread may drop a scenario, which can hold attributes.
+struct ScenarioDeleter
+{
+    void operator()(Scenario* scenario) const
+    {
+        const Ns3Lock lock;
+        std::default_delete<Scenario>()(scenario);
+    }
+};
+
 /// @param source name of the globs' origin in errors @param scenario whose own names of nodes
 /// count; may be null
 NodeSelection
@@ -39,6 +49,7 @@ ReadNodes(const std::vector<std::string>& globs,
           const std::string& source,
           const Scenario* scenario)
 {
+    const Ns3Lock lock;
     std::vector<ScenarioValue> values;
     for (const auto& glob : globs)
     {
@@ -134,20 +145,24 @@ BindRun(py::module_& module)
                                               [&own, done] { own.Call(done); });
                  }
              })
-        .def("log",
-             [](PythonRun& own, Text node, Text text) {
-                 if (auto* simulation = own.Use())
-                 {
-                     simulation->GetNetwork().events.Add(node, "log", text);
-                 }
-             })
-        .def("pause",
-             [](PythonRun& own) {
-                 if (auto* simulation = own.Use())
-                 {
-                     simulation->Pause();
-                 }
-             })
+        .def(
+            "log",
+            [](PythonRun& own, Text node, Text text) {
+                if (auto* simulation = own.Use())
+                {
+                    simulation->GetNetwork().events.Add(node, "log", text);
+                }
+            },
+            Locked())
+        .def(
+            "pause",
+            [](PythonRun& own) {
+                if (auto* simulation = own.Use())
+                {
+                    simulation->Pause();
+                }
+            },
+            Locked())
         .def("expect_faults",
              [](PythonRun& own) {
                  if (auto* simulation = own.Use())
@@ -155,12 +170,15 @@ BindRun(py::module_& module)
                      simulation->GetNetwork().faults.Open(nullptr);
                  }
              })
-        .def("add_fault", [](PythonRun& own, Text type, Text node, double seconds) {
-            if (auto* simulation = own.Use())
-            {
-                simulation->GetNetwork().AddFault(type, node, PythonRun::ToTime(seconds));
-            }
-        });
+        .def(
+            "add_fault",
+            [](PythonRun& own, Text type, Text node, double seconds) {
+                if (auto* simulation = own.Use())
+                {
+                    simulation->GetNetwork().AddFault(type, node, PythonRun::ToTime(seconds));
+                }
+            },
+            Locked());
     BindFuture(module);
     BindOwnParts(module, run);
     BindTraces(module, run);
@@ -272,20 +290,33 @@ PYBIND11_MODULE(_core, m)
         .def_readonly("key", &SweepAxis::key)
         .def_readonly("values", &SweepAxis::values);
 
-    py::class_<Scenario>(m, "Scenario", "A checked scenario; iotledger.Scenario wraps it.")
-        .def_static("load", &Scenario::Load, py::arg("path"))
+    py::class_<Scenario, std::unique_ptr<Scenario, ScenarioDeleter>>(
+        m,
+        "Scenario",
+        "A checked scenario; iotledger.Scenario wraps it.")
+        .def_static("load", &Scenario::Load, py::arg("path"), Locked())
         .def_static("load_with",
                     &Scenario::LoadWith,
                     py::arg("path"),
                     py::arg("yaml"),
-                    py::arg("source"))
-        .def_static("parse", &Scenario::Parse, py::arg("yaml"), py::arg("source") = "text")
-        .def("set", &Scenario::Set, py::arg("key"), py::arg("yaml"), py::arg("source") = "--set")
-        .def("get", &Scenario::GetText, py::arg("key"))
-        .def("has", &Scenario::Has, py::arg("part"))
-        .def("at_point", &Scenario::AtPoint, py::arg("values"))
-        .def("to_yaml", &Scenario::ToYaml)
-        .def_property_readonly("written", &Scenario::GetWrittenKeys)
+                    py::arg("source"),
+                    Locked())
+        .def_static("parse",
+                    &Scenario::Parse,
+                    py::arg("yaml"),
+                    py::arg("source") = "text",
+                    Locked())
+        .def("set",
+             &Scenario::Set,
+             py::arg("key"),
+             py::arg("yaml"),
+             py::arg("source") = "--set",
+             Locked())
+        .def("get", &Scenario::GetText, py::arg("key"), Locked())
+        .def("has", &Scenario::Has, py::arg("part"), Locked())
+        .def("at_point", &Scenario::AtPoint, py::arg("values"), Locked())
+        .def("to_yaml", &Scenario::ToYaml, Locked())
+        .def_property_readonly("written", py::cpp_function(&Scenario::GetWrittenKeys, Locked()))
         .def_property_readonly("name", &Scenario::GetName)
         .def_property_readonly("seed", &Scenario::GetSeed)
         .def_property_readonly("axes", &Scenario::GetAxes)
@@ -348,8 +379,8 @@ PYBIND11_MODULE(_core, m)
           py::arg("openssl") = "",
           py::arg("extend") = "",
           "Measures this machine into a crypto profile; progress(operation, fraction) is called.");
-    m.def("schema", &DescribeKeys, "The keys of scenarios, for documentation.");
-    m.def("faults", &DescribeFaults, "The types of faults that the sections have.");
-    m.def("tables", &DescribeTables, "The result tables, each with its columns of text.");
+    m.def("schema", &DescribeKeys, Locked(), "The keys of scenarios, for documentation.");
+    m.def("faults", &DescribeFaults, Locked(), "The types of faults that the sections have.");
+    m.def("tables", &DescribeTables, Locked(), "The result tables, each with its columns of text.");
     m.def("versions", &DescribeVersions, "Versions of the compiled parts.");
 }

@@ -7,6 +7,7 @@
 #include "python-run.h"
 
 #include "ns3/device-node.h"
+#include "ns3/event-impl.h"
 #include "ns3/simulator.h"
 
 #include <stdexcept>
@@ -26,6 +27,8 @@ namespace iotledger
 namespace
 {
 
+class WakeUp;
+
 /// iotledger._core.Future, from which the Future and the Task of analysis/iotledger/tasks.py
 /// derive.
 struct Future
@@ -36,6 +39,7 @@ struct Future
     PyObject* others;    //!< a list of further ones, or null
     PyObject* coroutine; //!< of a task that has not ended
     PyObject* awaited;   //!< by that coroutine
+    WakeUp* wakeUp;      //!< of a sleep that has not ended
 };
 
 constexpr std::array FUTURE_FIELDS{&Future::result,
@@ -45,6 +49,21 @@ constexpr std::array FUTURE_FIELDS{&Future::result,
                                    &Future::awaited};
 
 PyTypeObject* g_futureType{nullptr};
+
+/// What a task has done since it last awaited.
+struct
+{
+    PyObject* sleep{nullptr}; //!< the latest; not owned
+    uint64_t calls{0};        //!< of sleep and publish
+} g_step;
+
+/// Counts a call. @return whether there are so many that Python has to look for an endless loop,
+/// which is too slow to do always
+bool
+CountCall()
+{
+    return ++g_step.calls > 1000;
+}
 
 Future&
 AsFuture(PyObject* object)
@@ -72,6 +91,7 @@ Step(PyObject* task, PyObject* /* arguments */ = nullptr)
     }
     PyObject* out = nullptr;
     const auto how = PyIter_Send(coroutine.ptr(), Py_None, &out);
+    g_step = {};
     if (how == PYGEN_ERROR)
     {
         return PyObject_CallMethod(task,
@@ -135,6 +155,57 @@ FinishInRun(const py::object& future, PyObject* result)
         run.Take(Finish(future.ptr(), result));
     }
 }
+
+/// Ends a sleep. It does not own the future, so that one which nobody keeps is freed at once, at
+/// the line that lacks `await`.
+class WakeUp : public EventImpl
+{
+  public:
+    WakeUp(PyObject* future, PyObject* participant)
+        : m_future(future),
+          m_participant(py::reinterpret_borrow<py::object>(participant))
+    {
+        AsFuture(future).wakeUp = this;
+    }
+
+    ~WakeUp() override
+    {
+        Detach();
+    }
+
+    /// The future is being freed.
+    void Abandon()
+    {
+        if (Detach() == g_step.sleep)
+        {
+            g_step.sleep = nullptr;
+            const py::error_scope raised;
+            PythonRun::GetCurrent().Take(
+                PyObject_CallMethod(m_participant.ptr(), "_drop_sleep", nullptr));
+        }
+    }
+
+  private:
+    void Notify() override
+    {
+        if (auto* future = Detach())
+        {
+            FinishInRun(py::reinterpret_borrow<py::object>(future), Py_None);
+        }
+    }
+
+    PyObject* Detach()
+    {
+        if (m_future)
+        {
+            AsFuture(m_future).wakeUp = nullptr;
+        }
+        return std::exchange(m_future, nullptr);
+    }
+
+    PyObject* m_future; //!< null: it is done or gone
+    py::object m_participant;
+};
 
 PyObject*
 ForgetWaiters(PyObject* future, PyObject* /* arguments */)
@@ -201,6 +272,10 @@ Delete(PyObject* future)
 {
     auto* type = Py_TYPE(future);
     PyObject_GC_UnTrack(future);
+    if (auto* wakeUp = AsFuture(future).wakeUp)
+    {
+        wakeUp->Abandon();
+    }
     Clear(future);
     type->tp_free(future);
     Py_DECREF(type);
@@ -308,18 +383,17 @@ ViewText(const py::object& text)
 py::object
 MakeSleep(PythonRun& run, const py::object& toSeconds)
 {
-    return MakeFunction<2>([&run, isOpen = run.Watch(), toSeconds](PyObject* const* arguments) {
+    return MakeFunction<3>([&run, isOpen = run.Watch(), toSeconds](PyObject* const* arguments) {
         const auto seconds = PyFloat_CheckExact(arguments[0])
                                  ? py::reinterpret_borrow<py::object>(arguments[0])
                                  : Check(PyObject_CallOneArg(toSeconds.ptr(), arguments[0]));
         const Time time = PythonRun::ToTime(PyFloat_AsDouble(seconds.ptr()));
         if (isOpen() && run.Use())
         {
-            Simulator::Schedule(time, [future = py::reinterpret_borrow<py::object>(arguments[1])] {
-                FinishInRun(future, Py_None);
-            });
+            Simulator::Schedule(time, Ptr<EventImpl>(Create<WakeUp>(arguments[2], arguments[1])));
+            g_step.sleep = arguments[2];
         }
-        return time.IsZero();
+        return CountCall() || time.IsZero();
     });
 }
 
@@ -369,7 +443,7 @@ MakePublish(DeviceNode& node,
         node.Publish(std::move(message),
                      [finish, future = py::reinterpret_borrow<py::object>(arguments[5])](
                          const Publication& published) { finish(future, published); });
-        return !node.IsConnected();
+        return CountCall() || !node.IsConnected();
     });
 }
 

@@ -74,6 +74,7 @@ BindPartitions(py::module_& module, py::class_<PythonRun>& run)
             return std::pair(cut.GetNames(), cut.GetWindow().GetNanoSeconds());
         },
         py::arg("scenario"),
+        Locked(),
         "The names of a scenario's partitions, and the window [ns]. Raises ScenarioError if it has "
         "none.");
     module.def(

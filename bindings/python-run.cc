@@ -14,7 +14,10 @@
 #include "ns3/simulated-clock.h"
 #include "ns3/simulator.h"
 
+#include <atomic>
 #include <cmath>
+#include <mutex>
+#include <utility>
 
 namespace ns3
 {
@@ -24,6 +27,33 @@ namespace
 {
 
 PythonRun* g_currentRun{nullptr}; //!< changed with the GIL
+
+std::mutex g_ns3;
+std::mutex g_turnstile;        //!< held by who is next, so that a run cannot take g_ns3 right back
+std::atomic<int> g_waiting{0}; //!< threads that wait for g_ns3
+thread_local int g_nesting{0}; //!< of this thread's locks
+
+/// Call it without the GIL, which the holder of the lock may need.
+void
+LockNs3()
+{
+    if (g_nesting++ == 0)
+    {
+        ++g_waiting;
+        const std::lock_guard next(g_turnstile);
+        g_ns3.lock();
+        --g_waiting;
+    }
+}
+
+void
+UnlockNs3()
+{
+    if (--g_nesting == 0)
+    {
+        g_ns3.unlock();
+    }
+}
 
 /// @return whether Python would write a number so: 007 and 1_0 are text.
 bool
@@ -36,6 +66,27 @@ LooksLikeNumber(const std::string& text)
 }
 
 } // namespace
+
+Ns3Lock::Ns3Lock()
+{
+    if (g_nesting > 0 || (g_waiting == 0 && g_ns3.try_lock()))
+    {
+        ++g_nesting;
+        return;
+    }
+    auto* state = PyEval_SaveThread();
+    LockNs3();
+    // While Python exits, this call ends a daemon thread, which must not take the lock along.
+    std::unique_ptr<std::mutex, void (*)(std::mutex*)> held(&g_ns3,
+                                                            [](std::mutex*) { UnlockNs3(); });
+    PyEval_RestoreThread(state);
+    static_cast<void>(held.release());
+}
+
+Ns3Lock::~Ns3Lock()
+{
+    UnlockNs3();
+}
 
 PythonRun::PythonRun(Scenario scenario,
                      uint64_t run,
@@ -60,9 +111,9 @@ PythonRun::PythonRun(Scenario scenario,
         const py::gil_scoped_release release;
         std::this_thread::sleep_for(std::chrono::milliseconds(5));
     }
-    RngSeedManager::SetSeed(m_scenario.GetSeed());
+    RngSeedManager::SetSeed(m_scenario->GetSeed());
     RngSeedManager::SetRun(run);
-    m_simulation = std::make_unique<Simulation>(m_scenario.GetPoint(), run, traces, partition);
+    m_simulation = std::make_unique<Simulation>(m_scenario->GetPoint(), run, traces, partition);
     g_currentRun = this;
     SimulatedClock::SetWatcher(m_heed.is_none() ? nullptr : &Heed);
 }
@@ -130,6 +181,7 @@ PythonRun::Close()
     {
         OwnParts::Set(kind, name, {});
     }
+    m_scenario.reset(); // it may hold attributes, and the next run may be another thread's
     m_heed = py::none();
     g_currentRun = nullptr;
 }
@@ -255,11 +307,15 @@ void
 PythonRun::Heed()
 {
     auto& run = GetCurrent();
-    if (const auto now = std::chrono::steady_clock::now(); now >= run.m_nextHeed)
+    const auto begin = std::chrono::steady_clock::now();
+    if (begin >= run.m_nextHeed || (g_waiting > 0 && begin >= run.m_nextHandOver))
     {
-        const py::gil_scoped_acquire acquire;
+        run.ReturnToPython();
         run.Call(run.m_heed);
-        run.m_nextHeed = std::chrono::steady_clock::now() + std::chrono::milliseconds(20);
+        run.LeavePython();
+        const auto end = std::chrono::steady_clock::now();
+        run.m_nextHeed = end + std::chrono::milliseconds(20);
+        run.m_nextHandOver = end + (end - begin); // the run keeps half of the time
     }
 }
 
@@ -295,14 +351,44 @@ PythonRun::GetOpen() const
 }
 
 void
-PythonRun::Work(const std::function<void()>& work) const
+PythonRun::Work(const std::function<void()>& work)
 {
-    std::optional<py::gil_scoped_release> release;
-    if (!m_callsPython)
+    LeavePython();
+    try
     {
-        release.emplace();
+        work();
     }
-    work();
+    catch (...)
+    {
+        ReturnToPython();
+        throw;
+    }
+    ReturnToPython();
+}
+
+void
+PythonRun::LeavePython()
+{
+    if (m_callsPython)
+    {
+        return;
+    }
+    m_leftState = PyEval_SaveThread();
+    LockNs3();
+    if (m_callsPython) // another thread has just added a listener
+    {
+        ReturnToPython();
+    }
+}
+
+void
+PythonRun::ReturnToPython()
+{
+    if (auto* state = std::exchange(m_leftState, nullptr))
+    {
+        UnlockNs3();
+        PyEval_RestoreThread(state);
+    }
 }
 
 } // namespace iotledger

@@ -31,12 +31,29 @@ namespace iotledger
 namespace py = pybind11;
 
 /**
+ * @brief Gives a thread that has the GIL the use of ns-3, while another thread's run goes without.
+ *
+ * ns-3 is not thread-safe: even reading a scenario copies pointers to attributes, whose reference
+ * counts are not atomic. The run hands the lock over between two events. Locks may be nested.
+ */
+class Ns3Lock
+{
+  public:
+    Ns3Lock(); //!< releases the GIL while it waits
+    Ns3Lock(const Ns3Lock&) = delete;
+    Ns3Lock& operator=(const Ns3Lock&) = delete;
+    ~Ns3Lock();
+};
+
+using Locked = py::call_guard<Ns3Lock>; //!< for functions that any thread may call
+
+/**
  * @brief A run that Python drives, and that calls Python. It is iotledger._core.Run.
  *
  * No exception of Python's passes through ns-3. The first one stops the simulator and is kept for
  * the caller, and no more Python runs after it. A run that calls Python holds the GIL, so that ns-3
  * may copy and free callbacks that hold objects of Python; other threads get the GIL whenever
- * Python runs, at least every 20 ms.
+ * Python runs, at least every 20 ms. Any other run holds the Ns3Lock instead.
  */
 class PythonRun
 {
@@ -135,14 +152,18 @@ class PythonRun
     Simulation& GetOpen() const; //!< @throws std::logic_error if it is closed
 
     /// Does @p work, without the GIL if it cannot call Python.
-    void Work(const std::function<void()>& work) const;
+    void Work(const std::function<void()>& work);
+    void LeavePython();    //!< exchanges the GIL for the Ns3Lock, unless the run calls Python
+    void ReturnToPython(); //!< undoes that
 
-    Scenario m_scenario; //!< a copy, as other Python threads go on meanwhile
+    std::optional<Scenario> m_scenario; //!< a copy, as other Python threads go on meanwhile
     std::string m_folder;
     py::object m_heed;
     py::object m_error{py::none()};
     std::thread::id m_thread{std::this_thread::get_id()};
     std::chrono::steady_clock::time_point m_nextHeed;
+    std::chrono::steady_clock::time_point m_nextHandOver; //!< to a thread that waits for ns-3
+    PyThreadState* m_leftState{nullptr};                  //!< null: the run has the GIL
     bool m_callsPython{false};
     Time m_end;
     std::vector<std::pair<std::string, std::string>> m_registered; //!< kinds and names
@@ -150,16 +171,19 @@ class PythonRun
     std::unique_ptr<Simulation> m_simulation; //!< null: it is closed
 };
 
-/// @return `sleep(duration, future)`, which returns whether the duration is 0. @param toSeconds
-/// reads a duration
+/**
+ * @param toSeconds reads a duration
+ * @return `sleep(duration, participant, future)`, which returns whether it may be a step of an
+ * endless loop. If the future is dropped at once, the participant's `_drop_sleep` is called.
+ */
 py::object MakeSleep(PythonRun& run, const py::object& toSeconds);
 
 /**
  * @param toBytes reads a payload
  * @param ack and @param outcomes a named tuple of outcome and latency, and the outcomes' names;
  * they last for ever
- * @return `publish(topic, payload, size, qos, retain, future)`, which returns whether the node has
- * no connection
+ * @return `publish(topic, payload, size, qos, retain, future)`, which returns whether it may be a
+ * step of an endless loop
  */
 py::object MakePublish(DeviceNode& node,
                        const py::object& toBytes,

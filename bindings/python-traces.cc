@@ -239,7 +239,7 @@ BindTraces(py::module_& module, py::class_<PythonRun>& run)
             return sources;
         },
         "The names of the trace sources, each with the names of its values.");
-    run.def("listen", &Listen, py::arg("source"), py::arg("nodes"), py::arg("listener"));
+    run.def("listen", &Listen, py::arg("source"), py::arg("nodes"), py::arg("listener"), Locked());
 }
 
 } // namespace iotledger

@@ -6,9 +6,10 @@
 from __future__ import annotations
 
 from collections import deque
-from typing import Any, Callable, Coroutine, cast
+from collections.abc import Coroutine
+from typing import Any, Callable, cast
 
-from . import _core
+from . import _core, mistakes
 from .answers import ACKS, Ack, Message, Reply, Transaction, Verdict, make_verdict
 from .tasks import Crashed, Future, Participant, Stage
 from .values import Duration, Size, seconds, size_of, to_bytes, to_cell, to_text
@@ -78,7 +79,7 @@ class Node(Participant):
             time = seconds(timeout)
             self._run.after(time, lambda: future._finish(Ack("timeout", time)))
         if self._publish(topic, payload, size_of(size) if size else 0, qos, retain, future):
-            self._count_instant()  # without a connection, it may be lost at once
+            self._count_instant()
         return future
 
     def subscribe(self, topic: str, qos: int | None = None) -> Future[bool]:
@@ -89,6 +90,7 @@ class Node(Participant):
         if qos not in (None, 0, 1, 2):
             raise ValueError(f"expected qos 0, 1 or 2, got {qos!r}")
         future: Future[bool] = Future()
+        self._count_instant()
         self._device.subscribe(_text(topic, "topic"), self._qos if qos is None else qos, future._finish)
         return future
 
@@ -109,18 +111,20 @@ class Node(Participant):
                 del self._inbox[place]
                 future._finish(message)
                 return future
-        self._receivers = [*(other for other in self._receivers if not other.done), future]
+        if len(self._receivers).bit_count() == 1:  # only at powers of two, so that many do not take quadratic time
+            self._receivers = [other for other in self._receivers if not other.done]
+        if self._receivers or time is not None and time < 1e-9:
+            self._count_instant()
+        self._receivers.append(future)
         if time is not None:
-            if time < 1e-9:
-                self._count_instant()
             self._run.after(time, future._finish)
         return future
 
     def connected(self) -> Future[None]:
         """Waits until the device has a connection to its broker; not at all if it has one."""
         future = self._connection or Future()
+        self._count_instant()
         if self.is_connected:
-            self._count_instant()
             future._finish()
         else:
             self._connection = future
@@ -128,6 +132,7 @@ class Node(Participant):
 
     def lost(self) -> Future[str]:
         """Waits until the device next loses its connection to the broker. The result says why."""
+        self._count_instant()
         self._loss = self._loss or Future()
         return self._loss
 
@@ -160,6 +165,7 @@ class Node(Participant):
     def call(self, service: str, *arguments: Any, method: str = "PUT") -> Future[Reply]:
         """Asks a service of the platform: `reply = await node.call("light", "on")`. Each argument becomes a text."""
         future: Future[Reply] = Future()
+        self._count_instant()
         self._device.call(_text(service, "service"), _text(method, "method"),
                           [to_bytes(argument).decode() for argument in arguments],
                           lambda *values: future._finish(Reply(*values)))
@@ -170,6 +176,7 @@ class Node(Participant):
 
         The time and the node are added. A name that ends in `_s` or `_bytes` has that unit.
         """
+        self._count_instant()
         self._device.record([(name, to_cell(value)) for name, value in cells.items()])
 
     def _verify(self, owner: str, data: bytes | None, size: int) -> Future[Verdict]:
@@ -180,6 +187,7 @@ class Node(Participant):
 
     def _invoke(self, function: str, arguments: tuple[Any, ...], is_read_only: bool) -> Future[Transaction]:
         future: Future[Transaction] = Future()
+        self._count_instant()
 
         def take(ok: bool, code: str, value: bytes, *others: Any) -> None:
             future._finish(Transaction(ok, code, to_text(value), *others))
@@ -225,7 +233,11 @@ class Firmware:
         node.restarts = self.starts
         self.starts += 1
         try:
-            task = node._add(self.make()(node))
+            program = self.make()
+            coroutine = program(node)
+            if not isinstance(coroutine, Coroutine):
+                raise mistakes.not_async(program, coroutine)
+            task = node._add(coroutine)
         except BaseException as error:
             node._fail(error)
         else:

@@ -16,6 +16,7 @@ import inspect
 import linecache
 import os
 import sys
+import threading
 from functools import partial
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from pathlib import Path
@@ -27,6 +28,8 @@ from .blame import blame
 from .modules import FOLDER, is_users, locate, name_of
 from .parts import Recipe
 from .script_objects import Objects
+
+_ACTIVE = threading.RLock()  # a process has one `sys.modules`
 
 
 class Use(NamedTuple):
@@ -59,7 +62,7 @@ class _Loader(SourceFileLoader):
 class OwnCode:
     """The user's modules of one run. They are in `sys.modules` only within `active`."""
 
-    is_importing = False  # in this process
+    importer: int | None = None  # the thread that is importing a module of the user's
 
     def __init__(self, uses: Sequence[Use], objects: Objects):
         """@param objects of a script, which the scenario names"""
@@ -80,7 +83,19 @@ class OwnCode:
 
     @contextlib.contextmanager
     def active(self) -> Iterator[None]:
-        """Has `import` find the user's modules as this run has read them, and then no more."""
+        """Has `import` find the user's modules as this run has read them, and then no more.
+
+        The current folder is searched only here, and last: a file in it must not replace a module of a library.
+        """
+        with _ACTIVE:
+            current = os.getcwd()
+            sys.path.append(current)
+            try:
+                yield from self._activate()
+            finally:
+                sys.path[:] = [folder for folder in sys.path if folder is not current]
+
+    def _activate(self) -> Iterator[None]:
         others = {name: sys.modules.pop(name) for name in self._names if name in sys.modules}
         sys.modules.update(self._modules)
         sys.path[:0] = self._roots
@@ -129,7 +144,7 @@ class OwnCode:
         found = self._files[use.name]
         if name == "python":
             raise _refusal(use, "MODULE:NAME", hint="this name stands for an object that only its script has")
-        was_importing, OwnCode.is_importing = OwnCode.is_importing, True
+        outer, OwnCode.importer = OwnCode.importer, threading.get_ident()
         try:
             importlib.invalidate_caches()
             part: Any = importlib.import_module(found.module if found else name)
@@ -142,7 +157,7 @@ class OwnCode:
                 blame(error, f"while {use.name} was loaded for {use.key}")
             raise
         finally:
-            OwnCode.is_importing = was_importing
+            OwnCode.importer = outer
         path = getattr(part, "__file__", None)
         if found and path and not os.path.samefile(path, found.path):
             raise _refusal(use, "modules of different names", hint=f"{path} has this name, too")
@@ -182,7 +197,7 @@ def with_script(uses: Sequence[Use], objects: Objects) -> Objects:
 
     @throws RuntimeError within the import of a module that a scenario names
     """
-    if OwnCode.is_importing:
+    if OwnCode.importer == threading.get_ident():
         raise RuntimeError("a module that a scenario names begins a run when it is imported; "
                            "put that below 'if __name__ == \"__main__\":'")
     script = sys.modules["__main__"]

@@ -10,7 +10,7 @@ import re
 from functools import partial
 from typing import Any, Callable, Iterator, Mapping, NamedTuple
 
-from . import _core, chaincode
+from . import _core, chaincode, mistakes
 from .answers import Refused
 from .node import Firmware, Node
 from .tasks import MOST_AT_ONCE, Crashed, Participant, Stage
@@ -51,15 +51,16 @@ class Kind(NamedTuple):
 
     method: str  # of a class; empty: each public one
     arguments: tuple[str, ...]  # that the simulator gives first
+    may_await: bool = True
 
 
 KINDS = {  # by the names of the simulator's OwnKind
     "device": Kind("run", ("node",)),
-    "chaincode": Kind("", ("state", "function")),
+    "chaincode": Kind("", ("state", "function"), may_await=False),
     "strategy": Kind("verify", ("owner", "key")),
     "handler": Kind("handle", ("request",)),
-    "source of arrivals": Kind("__iter__", ()),
-    "rate controller": Kind("decide", ("load",)),
+    "source of arrivals": Kind("__iter__", (), may_await=False),
+    "rate controller": Kind("decide", ("load",), may_await=False),
     "fault schedule": Kind("run", ("world",)),
 }
 
@@ -75,9 +76,12 @@ class Recipe:
 
     def check(self, parameters: Parameters) -> None:
         """@throws TypeError, in words that follow "expected", if it cannot be called with these parameters"""
-        method, arguments = self.kind
+        method, arguments, may_await = self.kind
         if not self.is_function and (not hasattr(self.part, method) if method else not _functions(self.part)):
             raise TypeError(f"a function, or a class with {f'the method {method}' if method else 'public methods'}")
+        if self.is_function or method:
+            mistakes.check_form(self.part if self.is_function else getattr(self.part, method), may_await,
+                                may_yield=method == "__iter__")
         if self.is_function or inspect.isclass(self.part):
             given = arguments if self.is_function else ()
             _bind(self.part, given, {**parameters, **self._offer("", self.part, given, None)})

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import threading
 from pathlib import Path
 from typing import Any, Mapping
 
@@ -27,6 +28,7 @@ STYLE = {
     "axes.axisbelow": True, "axes.titlesize": 10, "axes.titleweight": "bold",
     "legend.frameon": False, "xtick.color": "#444444", "ytick.color": "#444444", "text.usetex": False,
 }
+_DRAWING = threading.Lock()  # matplotlib's settings are global, and sweeps may end in several threads at once
 
 
 def draw(summary: pd.DataFrame, keys: list[str], latencies: Mapping[str, pd.Series], noun: str,
@@ -38,7 +40,7 @@ def draw(summary: pd.DataFrame, keys: list[str], latencies: Mapping[str, pd.Seri
     frame, names = figures.layout(summary, keys), list(latencies)
     if not names:
         return
-    with matplotlib.rc_context(STYLE):
+    with _DRAWING, matplotlib.rc_context(STYLE):
         if frame.x_key is None:
             picture = _distributions(latencies, noun)
         else:

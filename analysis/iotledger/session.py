@@ -13,7 +13,7 @@ import threading
 from pathlib import Path
 from typing import Any, Callable, Iterator, Mapping
 
-from . import _core, own_code
+from . import _core, mistakes, own_code
 from .interrupts import SIGNALS
 from .parts import Cast
 from .script_objects import Objects
@@ -119,6 +119,8 @@ class Session:
                 self._watch_signals(stack)
                 if self._code and self._random:
                     stack.enter_context(self._code.active())
+                    stack.enter_context(mistakes.watched(
+                        self._objects.values(), lambda error: self.stage.fail(error, "a part in Python")))
                     self._random.swap()
                     stack.callback(self._random.swap)
                 yield

@@ -6,10 +6,11 @@
 from __future__ import annotations
 
 import contextlib
+import sys
 from functools import cached_property, lru_cache
 from typing import TYPE_CHECKING, Any, Callable, Coroutine, Generator, Generic, Protocol, TypeVar, cast
 
-from . import _core
+from . import _core, mistakes
 from .blame import blame
 from .values import Duration, seconds, to_line
 
@@ -18,6 +19,7 @@ if TYPE_CHECKING:
 
 T = TypeVar("T")
 MOST_AT_ONCE = 100_000  # steps of one participant in which no simulated time passes; more are an endless loop
+MOST_AFTER_FAILURE = 1_000  # the same once the run has failed; `finally` blocks take a few
 _cached_seconds = lru_cache(maxsize=1024, typed=True)(seconds)  # a hit runs no Python
 
 
@@ -63,8 +65,7 @@ class Task(Future[T]):
             self._end(value)
             return
         if how == "yielded":
-            value = TypeError("expected to await what a node offers, such as node.sleep; "
-                              "asyncio does not run in simulated time")
+            value = TypeError(mistakes.NO_ASYNCIO)
             with contextlib.suppress(Exception):
                 self._coroutine.throw(value)  # which gives it the line
         self._coroutine = None
@@ -110,13 +111,14 @@ class Stage:
     def __init__(self, run: _core.Run, seed: int, number: int):
         """@param number of the run"""
         self.run = run
-        self.sleep = cast(Callable[[Duration, Future[None]], bool], run.make_sleep(_cached_seconds))
+        self.sleep = cast(Callable[[Duration, Participant, Future[None]], bool], run.make_sleep(_cached_seconds))
         self.seeds = (seed, number)
         self.busy: dict[Participant, None] = {}  # that have tasks
 
     def fail(self, error: BaseException, place: str) -> None:
         """Ends the run with an exception of the user's code. @param place such as meter7"""
         if self.run.error() is None and not isinstance(error, KeyboardInterrupt):
+            error = mistakes.explained(error)
             blame(error, f"in {place}, at {self.run.now():.9g} s of simulated time")
         self.run.fail(error)
 
@@ -162,7 +164,7 @@ class Participant:
     def sleep(self, duration: Duration) -> Future[None]:
         """Lets simulated time pass: `await node.sleep("10s")`. A number means seconds."""
         future: Future[None] = Future()
-        if self._sleep(duration, future):
+        if self._sleep(duration, self, future):
             self._count_instant()
         return future
 
@@ -175,8 +177,7 @@ class Participant:
             raise RuntimeError(f"a {self._kind} has no machine to compute on")
         future: Future[None] = Future()
         time = seconds(work)
-        if time < 1e-9:
-            self._count_instant()
+        self._count_instant()
         self._processor.compute(time, future._finish)
         return future
 
@@ -192,6 +193,7 @@ class Participant:
 
     def log(self, text: object) -> None:
         """Adds the event `log` with this text to events.csv."""
+        self._count_instant()
         self._run.log(self.name, to_line(text))
 
     def __repr__(self) -> str:
@@ -227,9 +229,22 @@ class Participant:
     def _fail(self, error: BaseException) -> None:
         self._stage.fail(error, self.name if self._kind == "device" else f"the {self._kind} of {self.name}")
 
+    def _drop_sleep(self) -> None:
+        """Called by the simulator when the future of the latest `sleep` is freed before anybody has awaited it."""
+        frame = sys._getframe(1)
+        if mistakes.is_discarding(frame):
+            self._fail(mistakes.missing_await(frame, "world.sleep" if self._kind == "fault schedule" else "node.sleep"))
+
     def _count_instant(self) -> None:
         """Counts a step that takes no simulated time. @throws RuntimeError if there are too many"""
+        now = self._run.now()
         time, count = self._instant
-        self._instant = (time, count + 1) if time == self.now else (self.now, 1)
-        if self._instant[1] > MOST_AT_ONCE:
-            raise RuntimeError(f"expected simulated time to pass, got {MOST_AT_ONCE:,} steps in a row that take none")
+        count = count + 1 if time == now else 1
+        self._instant = (now, count)
+        if count > MOST_AFTER_FAILURE and self._run.error() is not None:
+            raise GeneratorExit  # which `except Exception` does not catch
+        if count > MOST_AT_ONCE:
+            text = (f"expected simulated time to pass, got {MOST_AT_ONCE:,} steps in a row that take none; "
+                    "a loop has to await something that takes time, such as 'await node.sleep(1)'")
+            self._fail(mistakes.raised_in(sys._getframe(1), RuntimeError(text)))  # even if the loop catches it
+            raise RuntimeError(text)

@@ -1,0 +1,134 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Beginners' mistakes with coroutines end the run with an error that names the line and the fix."""
+
+import time
+import traceback
+import warnings
+from time import sleep
+
+import iotledger as il
+import pytest
+from test_own_code import SMALL, command
+
+HEAD = """\
+import asyncio, time
+from time import sleep
+async def pause(node): await node.sleep(5)
+"""
+BROKER = {"traffic": {"publishers": {"count": 1}}}
+
+
+def load(source):
+    """The function `part` of a source, and the number of the line that ends in `# here`."""
+    names = {}
+    exec(compile(HEAD + source, "mine.py", "exec"), names)
+    lines = (HEAD + source).splitlines()
+    return names["part"], next((number for number, line in enumerate(lines, 1) if line.endswith("# here")), None)
+
+
+def last_line(error):
+    return tuple(traceback.extract_tb(error.__traceback__)[-1])[:2]
+
+
+AWAIT = "'await' is missing, so the call does nothing: write 'await node.sleep(…)'"
+LOOP = "a loop has to await something that takes time"
+ASYNCIO = "asyncio does not run in simulated time: use node.sleep"
+TIME = "time.sleep lets no simulated time pass: write 'await node.sleep(…)'"
+
+
+@pytest.mark.parametrize("body, words", [
+    ("while True:\n  node.publish('a', 1)\n  node.sleep('5s')  # here", AWAIT),
+    ("for _ in range(3):\n  await node.sleep(1)\n  node.sleep(5)  # here\n  await node.publish('a')", AWAIT),
+    ("while True:\n  try: node.sleep(5)  # here\n  except Exception: pass", AWAIT),
+    ("while True:\n  node.publish('a', 1)\n  pause(node)  # here", "write 'await pause(…)'"),
+    ("while True: node.publish('a', qos=1)  # here", LOOP),
+    ("while True: timer = node.sleep(5)  # here", LOOP),
+    ("while True: message = node.receive()  # here", LOOP),
+    ("while True:\n  try: node.compute('1ms')  # here\n  except Exception: pass", LOOP),
+    ("node.receive().topic  # here", "'await' is missing: a Future has no attribute 'topic'"),
+    ("await asyncio.sleep(5)  # here", ASYNCIO),
+    ("await asyncio.Queue().get()  # here", ASYNCIO),
+    ("await asyncio.Event().wait()  # here", ASYNCIO),
+    ("await asyncio.wait_for(node.receive(), 5)  # here", ASYNCIO),
+    ("asyncio.create_task(pause(node))  # here", ASYNCIO),
+    ("asyncio.get_running_loop()  # here", ASYNCIO),
+    ("async with asyncio.TaskGroup(): pass  # here", ASYNCIO),
+    ("time.sleep(500)  # here", TIME),
+    ("await sleep(500)  # here", TIME),
+    ("while True:\n  try: time.sleep(500)  # here\n  except Exception: pass", TIME),
+])
+@pytest.mark.filterwarnings("ignore:coroutine .* was never awaited")
+def test_a_mistake_of_a_device(body, words):
+    part, line = load(f"async def part(node):\n {body}")
+
+    with pytest.raises(Exception) as raised:
+        il.run(SMALL, devices={"meter": part})
+
+    assert words in str(raised.value) and last_line(raised.value) == ("mine.py", line)
+    assert time.sleep is sleep
+
+
+@pytest.mark.parametrize("source, sections, words", [
+    ("def part(node):\n while True: node.sleep(5)  # here", lambda part: {"devices": {"a": {"program": part}}},
+     f"{AWAIT}, and 'async def part'"),
+    ("async def part(world):\n world.sleep(5)  # here", lambda part: {**BROKER, "faultSchedule": part},
+     "write 'await world.sleep(…)'"),
+    ("def part(owner, key):\n time.sleep(500)  # here", lambda part: {"keyVerification": {"verification": part}}, TIME),
+])
+def test_a_mistake_of_another_kind_of_function(source, sections, words):
+    part, line = load(source)
+
+    with pytest.raises(RuntimeError) as raised:
+        il.run({"network": {"fidelity": "message"}, **sections(part)})
+
+    assert words in str(raised.value) and last_line(raised.value) == ("mine.py", line)
+
+
+@pytest.mark.parametrize("source, sections, words", [
+    ("def part(node): node.publish('a')", lambda part: {"devices": {"a": {"program": part}}},
+     "expected 'async def part', got a plain function"),
+    ("def part(node): yield node.sleep(5)", lambda part: {"devices": {"a": {"program": part}}},
+     "expected 'async def' with 'await' (no 'yield')"),
+    ("async def part(world): yield world.sleep(5)", lambda part: {**BROKER, "faultSchedule": part},
+     "expected 'async def' with 'await' (no 'yield')"),
+    ("async def part(): yield 5", lambda part: {"traffic": {"publishers": {"arrivals": part}}},
+     "expected a plain 'def'"),
+])
+def test_a_function_of_the_wrong_form_is_named_with_its_line(source, sections, words):
+    with pytest.raises((TypeError, il.ScenarioError)) as raised:
+        il.run(sections(load(source)[0]))
+
+    assert words in str(raised.value) and "mine.py:4: " in str(raised.value)
+
+
+def test_what_only_looks_like_a_mistake_runs():
+    async def meter(node, period):
+        timer = node.sleep(10)
+        node.compute("1ms")
+        unused = [node.sleep(50)]
+        for _ in range(2000):
+            node.publish("a")
+        await node.sleep(period)
+        unused.pop()
+        await timer
+        node.record(at=node.now)
+        timer = node.sleep(5)
+
+    with warnings.catch_warnings():
+        warnings.simplefilter("error", RuntimeWarning)
+        result = il.run(SMALL, devices={"meter": lambda node: meter(node, 1)},
+                        on={"MqttBroker.Connected": lambda _: time.sleep(0.001)})
+
+    assert list(result.devices["at"]) == [pytest.approx(10, abs=0.1)] and len(result.publishes) == 2000
+
+
+@pytest.mark.parametrize("call, words", [("node.sleep('5s')", AWAIT), ("sleep(500)", TIME)])
+def test_the_command_shows_the_line(call, words, tmp_path):
+    (tmp_path / "meter.py").write_text(f"{HEAD}async def meter(node):\n    while True:\n        {call}\n")
+    (tmp_path / "plant.yaml").write_text('devices: { meter: { program: "meter:meter" } }\n')
+
+    _, complaint, code = command("run", "plant.yaml", cwd=tmp_path)
+
+    assert code == 1 and f'meter.py", line 6, in meter\n    {call}\n' in complaint and words in complaint
