@@ -51,6 +51,10 @@ def main(arguments: Sequence[str] | None = None, run_point: str = RUN_POINT) -> 
     gc.set_threshold(10_000)  # at Python's 700, it searches what libraries load for garbage again and again
     _prepare_streams()
     arguments = sys.argv[1:] if arguments is None else arguments
+    if any(text.startswith("--executor") for text in arguments):
+        from . import executors
+
+        executors.join_if_asked(arguments)
     options = make_parser().parse_args([_utf8(text) for text in arguments])
     options.run_point = run_point
     interrupts.heed()

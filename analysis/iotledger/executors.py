@@ -10,8 +10,10 @@ import logging
 import os
 import re
 from concurrent.futures import ThreadPoolExecutor
+from functools import cache
+from itertools import pairwise
 from pathlib import Path
-from typing import Any, Iterator
+from typing import Any, Iterator, Sequence
 
 MPI = "mpi"
 DASK = re.compile(r"dask://([^/:]+:\d+)")
@@ -45,12 +47,13 @@ def opened(chosen: Any, jobs: int | None) -> Iterator[tuple[Any, int]]:
             executor.shutdown(cancel_futures=True)
     elif not isinstance(chosen, str):
         yield chosen, jobs
-    else:
-        address = DASK.fullmatch(chosen)
-        if not address and chosen != MPI:
-            raise ExecutorError(f"executor: {EXPECTED}, got '{chosen}'")
-        with _dask(address[1]) if address else _mpi() as found:
+    elif chosen == MPI:
+        yield join_job()
+    elif address := DASK.fullmatch(chosen):
+        with _dask(address[1]) as found:
             yield found
+    else:
+        raise ExecutorError(f"executor: {EXPECTED}, got '{chosen}'")
 
 
 @contextlib.contextmanager
@@ -59,9 +62,12 @@ def _dask(address: str) -> Iterator[tuple[Any, int]]:
     import asyncio
 
     try:
+        import cloudpickle
         from distributed import Client, WorkerPlugin
+        from distributed.cfexecutor import ClientExecutor
     except ImportError:
-        raise ExecutorError("executor: expected Debian's package python3-distributed, it is missing") from None
+        raise ExecutorError("executor: expected Dask's distributed (Debian's package python3-distributed), "
+                            "it is missing") from None
 
     package = str(Path(__file__).resolve().parents[1])
 
@@ -72,6 +78,16 @@ def _dask(address: str) -> Iterator[tuple[Any, int]]:
             import sys
 
             sys.path.append(package)
+
+    def unpack(call: bytes) -> Any:
+        function, arguments = cloudpickle.loads(call)
+        return function(*arguments)
+
+    class Packing(ClientExecutor):
+        """Sends calls as bytes. A newer scheduler unpickles tasks, and need not be able to import this package."""
+
+        def submit(self, function: Any, *arguments: Any) -> Any:
+            return super().submit(unpack, cloudpickle.dumps((function, arguments)))
 
     class QuietClient(Client):
         """Does not tell on the terminal of connections that were given up while Dask still made or read them."""
@@ -92,28 +108,36 @@ def _dask(address: str) -> Iterator[tuple[Any, int]]:
         threads = sum(client.nthreads().values())
         if not threads:
             raise ExecutorError(f"executor: expected workers at the Dask scheduler {address}, it has none")
-        client.register_worker_plugin(Package(), "iotledger")  # also of those that join later
-        with client.get_executor(pure=False) as executor:  # a run that is made again is no result of before
+        # Dask 2023.9.2 renamed the method; Debian 12 has an older one.
+        register = getattr(client, "register_plugin", None) or client.register_worker_plugin
+        register(Package(), "iotledger")  # also of those that join later
+        with Packing(client, pure=False) as executor:  # a run that is made again is no result of before
             yield executor, threads
 
 
-def count_ranks() -> int:
-    """@return how many processes mpiexec has started. @throws ExecutorError unless there are several"""
+@cache
+def join_job() -> tuple[Any, int]:
+    """Divides the processes that mpiexec has started: all but the first make runs for it until it ends, then exit.
+
+    @return in the first: an executor, and how many others there are
+    @throws ExecutorError unless there are several
+    """
     try:
         from mpi4py import MPI as mpi
+        from mpi4py.futures import MPICommExecutor
     except ImportError:
-        raise ExecutorError("executor: expected Debian's package python3-mpi4py, it is missing") from None
+        raise ExecutorError("executor: expected mpi4py (Debian's package python3-mpi4py), it is missing") from None
     if mpi.COMM_WORLD.Get_size() < 2:
-        raise ExecutorError("executor: expected several processes, as 'mpiexec -n 3 ./iot-ledger run … "
+        raise ExecutorError("executor: expected several processes, as 'mpiexec -n 3 iot-ledger run … "
                             "--executor mpi' starts, got one")
-    return int(mpi.COMM_WORLD.Get_size())
+    executor = MPICommExecutor(main=False).__enter__()  # a script may sweep again; mpi4py shuts it down at the exit
+    if executor is None:
+        raise SystemExit(0)
+    return executor, mpi.COMM_WORLD.Get_size() - 1
 
 
-@contextlib.contextmanager
-def _mpi() -> Iterator[tuple[Any, int]]:
-    """Has the processes that mpiexec started make a run each at a time, but the first, which hands out."""
-    ranks = count_ranks()
-    from mpi4py.futures import MPIPoolExecutor
-
-    with MPIPoolExecutor(main=False) as executor:
-        yield executor, ranks - 1
+def join_if_asked(arguments: Sequence[str]) -> None:
+    """Does the same before a command line is parsed, so that only one process says what is wrong with it."""
+    if f"--executor={MPI}" in arguments or ("--executor", MPI) in pairwise(arguments):
+        with contextlib.suppress(ExecutorError):  # the sweep will say so
+            join_job()

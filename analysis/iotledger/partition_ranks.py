@@ -12,6 +12,8 @@ from __future__ import annotations
 import contextlib
 from typing import TYPE_CHECKING, Callable
 
+from .executors import join_job
+
 if TYPE_CHECKING:
     import subprocess
     from multiprocessing.connection import Connection
@@ -21,12 +23,9 @@ Start = Callable[[tuple[int, int, int]], "subprocess.Popen[bytes]"]  # gets rank
 
 def run_on_all(start: Start) -> int:
     """Called on the first rank. @return the exit code of a worker, which is 0 if all are"""
-    from mpi4py import MPI
-    from mpi4py.futures import MPIPoolExecutor
-
-    with MPIPoolExecutor(main=False) as executor:  # each of the others takes one, as none ends before all do
-        others = [executor.submit(_take_part, start) for _ in range(1, MPI.COMM_WORLD.Get_size())]
-        codes = [_take_part(start), *(other.result() for other in others)]
+    executor, count = join_job()
+    others = [executor.submit(_take_part, start) for _ in range(count)]  # each takes one, as none ends before all do
+    codes = [_take_part(start), *(other.result() for other in others)]
     return int(max(codes, key=abs))
 
 

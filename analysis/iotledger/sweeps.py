@@ -58,6 +58,9 @@ class SweepError(RuntimeError):
         for outcome in [own for own in self.failures if own.traceback][:1]:
             self.add_note(f"In {'/'.join(Path(outcome.task.folder).parts[-2:])}:\n{outcome.traceback}")
 
+    def __reduce__(self) -> tuple[Any, ...]:
+        return type(self), (self.failures, self.total), vars(self)
+
 
 class SweepInterrupted(KeyboardInterrupt):
     """Ctrl-C: finished runs are kept. `finished` of `total` are there."""
@@ -66,6 +69,9 @@ class SweepInterrupted(KeyboardInterrupt):
         self.finished = finished
         self.total = total
         super().__init__(f"{finished} of {total} {noun(total, 'runs')} finished")
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return type(self), (self.finished, self.total)
 
 
 @dataclass(frozen=True)
@@ -197,7 +203,7 @@ def execute(plan: Plan, jobs: int | None = None, executor: Any = None, progress:
     if cores := max((task.cores for task in plan.tasks), default=0):
         jobs = jobs or max(executors.default_jobs() // cores, 1)
         if executor == executors.MPI:  # all ranks share each run
-            executors.count_ranks()
+            executors.join_job()
             plan = replace_fields(plan, costs={replace_fields(task, has_ranks=True): cost
                                                for task, cost in plan.costs.items()})
             executor, jobs = None, 1

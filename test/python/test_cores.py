@@ -15,9 +15,9 @@ import iotledger as il
 import numpy as np
 import pytest
 from iotledger import cli
+from test_executors import OPEN_MPI
 
-MPI = ["mpiexec", "--oversubscribe", "-n", "2", sys.executable, "-m", "mpi4py.futures"]
-AS_ROOT = {"OMPI_ALLOW_RUN_AS_ROOT": "1", "OMPI_ALLOW_RUN_AS_ROOT_CONFIRM": "1"}
+MPI = ["mpiexec", "-n", "2", sys.executable]
 TRAFFIC = """
 traffic:
   duration: 10s
@@ -82,7 +82,7 @@ def test_two_ranks_of_mpi_write_the_same_bytes(cut, tmp_path):
     scenario = scenario_of(cut, ROUGH)
     command = [*MPI, "-m", "iotledger", *arguments(tmp_path, scenario, "--cores", "1", "--executor", "mpi"),
                "--set", "sweep.repetitions=2"]
-    ended = subprocess.run(command, env={**os.environ, **AS_ROOT}, capture_output=True, text=True, timeout=120)
+    ended = subprocess.run(command, env={**os.environ, **OPEN_MPI}, capture_output=True, text=True, timeout=120)
     assert ended.returncode == 0, ended.stderr
     il.sweep(scenario, repetitions=2, cores=2, out=tmp_path / "here")
     assert tables_in(tmp_path / "out") == tables_in(tmp_path / "here")
@@ -228,7 +228,7 @@ def test_a_partition_that_dies_ends_the_run_and_the_others(launcher, tmp_path):
     scenario = scenario_of("sites", {"traffic.duration": "20h"})
     executor = ["--executor", "mpi"] if launcher is MPI else []
     command = [*launcher, "-m", "iotledger", *arguments(tmp_path, scenario, "--cores", "2", *executor)]
-    process = subprocess.Popen(command, env={**os.environ, **AS_ROOT}, stderr=subprocess.PIPE, text=True)
+    process = subprocess.Popen(command, env={**os.environ, **OPEN_MPI}, stderr=subprocess.PIPE, text=True)
     while len(list(tmp_path.glob("out/*/.run1*/.partition*"))) < 3:
         assert process.poll() is None
         time.sleep(0.05)

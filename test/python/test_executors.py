@@ -22,6 +22,9 @@ from iotledger.workers import run_in_process
 from test_cli import PROGRAM
 
 LIMIT = 60  # seconds until something that was started is there
+# Allows root, and more processes than cores, as MPICH does anyway.
+OPEN_MPI = {"OMPI_ALLOW_RUN_AS_ROOT": "1", "OMPI_ALLOW_RUN_AS_ROOT_CONFIRM": "1",
+            "OMPI_MCA_rmaps_base_oversubscribe": "1", "PRTE_MCA_rmaps_default_mapping_policy": ":oversubscribe"}
 
 
 def until(condition):
@@ -85,14 +88,31 @@ def test_dask_workers_leave_the_same_files_as_local_processes(swept_once, cluste
     assert digests(run_sweep("", TWO_AXES, executor=cluster.executor)) == digests(swept_once)
 
 
-def test_mpi_processes_leave_the_same_files_as_local_processes(swept_once, tmp_path):
-    root = {"OMPI_ALLOW_RUN_AS_ROOT": "1", "OMPI_ALLOW_RUN_AS_ROOT_CONFIRM": "1"}
-    ended = subprocess.run(["mpiexec", "--oversubscribe", "-n", "3", sys.executable, "-m", "mpi4py.futures",
-                            *command(tmp_path, "--executor", "mpi")], cwd=tmp_path, timeout=LIMIT,
-                           env={**os.environ, **root}, capture_output=True, text=True, check=False)
+def mpiexec(folder, *arguments):
+    return subprocess.run(["mpiexec", "-n", "3", sys.executable, *arguments], cwd=folder, timeout=LIMIT,
+                          env={**os.environ, **OPEN_MPI}, capture_output=True, text=True, check=False)
+
+
+@pytest.mark.parametrize("launcher", [[], ["-m", "mpi4py.futures"]], ids=["as installed", "by mpi4py"])
+def test_mpi_processes_leave_the_same_files_as_local_processes(launcher, swept_once, tmp_path):
+    ended = mpiexec(tmp_path, *launcher, *command(tmp_path, "--executor", "mpi"))
     assert ended.returncode == 0, ended.stderr
     assert "8 runs; 2 at a time" in ended.stderr
     assert digests(tmp_path / "out") == digests(swept_once)
+
+
+@pytest.mark.parametrize("mistake", [["--set", "nothing"], ["--nothing"]])
+def test_only_one_mpi_process_says_what_is_wrong(mistake, tmp_path):
+    ended = mpiexec(tmp_path, *command(tmp_path, "--executor=mpi", *mistake))
+    assert (ended.returncode, ended.stderr.count("nothing")) == (2, 1)
+
+
+def test_a_script_under_mpiexec_sweeps_twice_and_goes_on_in_one_process(tmp_path):
+    ended = mpiexec(tmp_path, "-c", "import iotledger as il\n"
+                    "for out in 'ab':\n"
+                    "    study = il.sweep({'keyVerification': {'rounds': 1}}, repetitions=2, executor='mpi', out=out)\n"
+                    "    print(study.operations['run'].nunique())")
+    assert (ended.returncode, ended.stdout) == (0, "2\n2\n"), ended.stderr
 
 
 def test_runs_of_a_dask_worker_that_dies_are_made_by_others(quick, cluster, tmp_path):
