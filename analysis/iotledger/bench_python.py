@@ -46,7 +46,7 @@ def measure(programs: Path, changes: Mapping[str, Any]) -> dict[str, float]:
     """Runs the meters once in each language. @throws BenchError if their tables differ"""
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as cpp, tempfile.TemporaryDirectory() as python:
         first = ask_scenario(programs, SCENARIO, cpp, {**changes, "devices.meter.program": "meter"})
-        second = ask(Path(sys.executable), ["-m", __name__, python, json.dumps(changes)], ["cpu_s"])
+        second = ask(Path(sys.executable), ["-P", "-m", __name__, python, json.dumps(changes)], ["cpu_s"])
         for table in Path(cpp).iterdir():
             if table.read_bytes() != Path(python, table.name).read_bytes():
                 raise BenchError(f"the meters in C++ and in Python have written another {table.name}")

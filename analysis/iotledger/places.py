@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 from pathlib import Path
 
@@ -24,7 +25,7 @@ def find_scenario(given: Path) -> Path:
 
     @param given as the user wrote it, with or without .yaml
     """
-    if given.is_file() or given.name != str(given):
+    if os.path.isfile(given) or given.name != str(given):
         return given
     name = given.name if given.suffix == ".yaml" else f"{given.name}.yaml"
-    return next((path for path in (Path(name), SCENARIOS / name) if path.is_file()), given)
+    return next((path for path in (Path(name), SCENARIOS / name) if os.path.isfile(path)), given)

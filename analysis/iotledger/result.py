@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import io
 import os
+import tempfile
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Iterable
@@ -15,8 +16,6 @@ from . import manifest
 from .points import yaml_text
 
 if TYPE_CHECKING:
-    import tempfile
-
     import pandas
     from matplotlib.axes import Axes
     from matplotlib.figure import Figure
@@ -320,9 +319,28 @@ class Result:
         else:
             rows = columns.read(path, texts)
         for column, is_text in recorded.items():
-            if not is_text and rows[column].dtype == object:  # it has nan, or more digits than an integer holds
+            if not is_text and rows[column].dtype.kind == "O":  # it has nan, or more digits than an integer holds
                 rows[column] = rows[column].astype(float)
         return rows
+
+    def __getstate__(self) -> dict[str, Any]:
+        """A temporary folder goes with its process, so a pickle has the files themselves."""
+        state = dict(vars(self))
+        if self.temporary_folder:
+            for paths in ("pcap", "block_files"):
+                state.pop(paths, None)
+            state["temporary_folder"] = {str(path.relative_to(self.folder)): path.read_bytes()
+                                         for path in self.folder.rglob("*") if path.is_file()}
+        return state
+
+    def __setstate__(self, state: dict[str, Any]) -> None:
+        vars(self).update(state)
+        if isinstance(files := state["temporary_folder"], dict):
+            self.temporary_folder = tempfile.TemporaryDirectory(prefix="iot-ledger-")
+            self.folder = Path(self.temporary_folder.name)
+            for name, content in files.items():
+                (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
+                (self.folder / name).write_bytes(content)
 
     def __repr__(self) -> str:
         return f"<iotledger.Result {str(self.folder)!r}>"

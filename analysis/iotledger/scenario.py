@@ -8,11 +8,13 @@ from __future__ import annotations
 import copy
 import os
 import warnings
+from pathlib import Path
 from typing import Any, Mapping
 
 import yaml
 
 from . import _core, relocation
+from .places import find_scenario
 from .points import yaml_text
 from .script_objects import Objects
 
@@ -52,8 +54,12 @@ class Scenario:
 
     @classmethod
     def load(cls, path: str | os.PathLike[str]) -> Scenario:
-        """Reads a YAML file and what it includes."""
-        return cls(relocation.load(_core, os.fspath(path)))
+        """Reads a YAML file and what it includes. A name alone, such as `quickstart`, is looked up as the command
+        does: in the current folder, then among the scenarios that come with the program.
+        """
+        given = os.fsdecode(path)
+        found = find_scenario(Path(given))
+        return cls(relocation.load(_core, given if found == Path(given) else str(found)))
 
     @classmethod
     def parse(cls, text: str, source: str = "text") -> Scenario:

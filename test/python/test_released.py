@@ -47,7 +47,8 @@ def test_results_open_whole(stored):
     result, there = il.Result(stored / "result"), tables_in(stored / "result")
     assert len(result.manifest["points"]) >= 2
     for name, table in there.items():
-        pandas.testing.assert_frame_equal(getattr(result, name), table, check_exact=False)
+        pandas.testing.assert_frame_equal(getattr(result, name), table, check_exact=False,
+                                          check_dtype=len(table) > 0)  # without rows, read_csv cannot tell text
     assert cli.main(["report", str(stored / "result")]) == 0
     for name, table in tables_in(stored / "result").items():
         assert len(table) >= len(there[name]) and set(there[name].columns) <= set(table.columns)
