@@ -39,7 +39,7 @@ install(EXPORT iot-ledger NAMESPACE iot-ledger:: FILE iot-ledger-targets.cmake
 write_basic_package_version_file(
   "${CMAKE_BINARY_DIR}/iot-ledger-config-version.cmake" COMPATIBILITY SameMajorVersion
 )
-set(iot_ledger_ns3_version "${ns3_VERSION}")
+string(REGEX MATCH "^[0-9.]+$" iot_ledger_ns3_version "${ns3_VERSION}") # a development head has no number
 configure_file(cmake/iot-ledger-config.cmake.in iot-ledger-config.cmake @ONLY)
 install(FILES "${CMAKE_BINARY_DIR}/iot-ledger-config.cmake"
               "${CMAKE_BINARY_DIR}/iot-ledger-config-version.cmake"
@@ -62,7 +62,7 @@ configure_file(cmake/installed.py.in installed.py @ONLY)
 install(FILES "${CMAKE_BINARY_DIR}/installed.py" DESTINATION "${iot_ledger_package}")
 
 # A user who may not write there would compile the Python files anew for every run.
-install(CODE "execute_process(COMMAND \"${Python_EXECUTABLE}\" -m compileall -q --invalidation-mode checked-hash
+install(CODE "execute_process(COMMAND \"${Python_EXECUTABLE}\" -P -m compileall -q --invalidation-mode checked-hash
               -d iotledger \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/${iot_ledger_package}\")"
 )
 
@@ -82,6 +82,11 @@ set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "Simulates secured IoT messaging with ns-3
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION science)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
+set(CPACK_PRE_BUILD_SCRIPTS "${CMAKE_CURRENT_LIST_DIR}/debian/finish.cmake")
+set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA "${CMAKE_CURRENT_LIST_DIR}/debian/postinst"
+                                       "${CMAKE_CURRENT_LIST_DIR}/debian/prerm"
+)
+set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 math(EXPR next_python "${Python_VERSION_MINOR} + 1")
 string(JOIN ", " CPACK_DEBIAN_PACKAGE_DEPENDS
        "python3 (>= ${Python_VERSION_MAJOR}.${Python_VERSION_MINOR})"

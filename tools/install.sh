@@ -12,7 +12,7 @@ tell_version() {
 # Where Python looks for packages below a prefix, as seen from there.
 find_python_folder() { # find_python_folder PREFIX
     set_up "${packages[@]}" # a new machine has no Python yet
-    "$python" - "$1" <<'SCRIPT'
+    "$python" -P - "$1" <<'SCRIPT'
 import site
 import sys
 
@@ -76,6 +76,17 @@ make_conda_packages() {
     echo "channel: $channel"
 }
 
+# Who makes a Debian package is its maintainer: by the variables of Debian's own tools, by Git, or by the login.
+tell_maintainer() {
+    local name=${DEBFULLNAME:-$(git -C "$root" config user.name 2>/dev/null)}
+    local address=${DEBEMAIL:-${EMAIL:-$(git -C "$root" config user.email 2>/dev/null)}}
+    if [[ $address == *"<"* ]]; then
+        echo "$address"
+    else
+        echo "${name:-$(id -un)} <${address:-$(id -un)@$HOSTNAME}>"
+    fi
+}
+
 make_package() { # make_package [--quick | --conda]
     if [[ $* == --conda ]]; then
         make_conda_packages
@@ -91,7 +102,8 @@ make_package() { # make_package [--quick | --conda]
     set_up dpkg-dev
     rm -rf -- "$build/package"
     with_layout /usr "$(find_python_folder /usr)" "" \
-        cpack --config "$build/CPackConfig.cmake" -B "$build/package"
+        cpack --config "$build/CPackConfig.cmake" -B "$build/package" \
+        -D CPACK_DEBIAN_PACKAGE_MAINTAINER="$(tell_maintainer)"
     local made
     made=$(compgen -G "$build/package/iot-ledger_*.deb")
     mv -- "$made" .

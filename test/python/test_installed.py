@@ -36,6 +36,7 @@ def prefix(tmp_path_factory):
 
 
 def check_program(program, folder, user=()):
+    (folder / "platform.py").touch()  # a user's file must not replace Python's module
     assert run(*user, program, "--version", cwd=folder) == f"iot-ledger {VERSION}\n"
     assert "pubcheck" in run(*user, program, "run", "quickstart", cwd=folder)
     assert "transfer" in run(*user, program, "run", "fabric-quickstart", cwd=folder)
@@ -55,12 +56,18 @@ def test_below_a_prefix(prefix, tmp_path):
 
 
 def test_as_a_debian_package(tmp_path):
-    run(DRIVER, "package", "--quick", cwd=tmp_path)
+    run(DRIVER, "package", "--quick", cwd=tmp_path, DEBFULLNAME="A Packer", DEBEMAIL="packer@example.org")
     package = tmp_path / f"iot-ledger_{VERSION}_amd64.deb"
     run("dpkg-deb", "--extract", package, tmp_path / "system", cwd=tmp_path)
 
     check_program(tmp_path / "system" / "usr" / "bin" / "iot-ledger", tmp_path)
     assert "libns3." in run("dpkg-deb", "--field", package, "Depends", cwd=tmp_path)
+    assert run("dpkg-deb", "--field", package, "Maintainer", cwd=tmp_path) == "A Packer <packer@example.org>\n"
+    assert ".pyc" not in run("dpkg-deb", "--contents", package, cwd=tmp_path)
+    assert "py3compile" in run("dpkg-deb", "--info", package, "postinst", cwd=tmp_path)
+    documents = tmp_path / "system" / "usr" / "share" / "doc" / "iot-ledger"
+    assert "/usr/share/common-licenses/GPL-2" in (documents / "copyright").read_text()
+    assert run("dpkg-parsechangelog", "-l", documents / "changelog.gz", "-S", "Version", cwd=tmp_path) == f"{VERSION}\n"
 
 
 @pytest.mark.parametrize("source", [ROOT, f"git+{ROOT.as_uri()}"], ids=["folder", "git"])
@@ -99,6 +106,21 @@ def test_ones_own_program_by_cmake(prefix, tmp_path):
     run("cmake", "--build", tmp_path / "build", cwd=tmp_path)
 
     assert "key-mismatch" in run(tmp_path / "build" / "mine", cwd=tmp_path)
+
+
+def test_cmake_passes_over_another_release_of_ns3(prefix, tmp_path):
+    (tmp_path / "ns3Config.cmake").touch()
+    (tmp_path / "ns3ConfigVersion.cmake").write_text("set(PACKAGE_VERSION 3.1)")
+    (tmp_path / "CMakeLists.txt").write_text("""
+        cmake_minimum_required(VERSION 3.20)
+        project(mine LANGUAGES CXX)
+        find_package(iot-ledger REQUIRED)
+        message(STATUS "took ${ns3_VERSION}.")""")
+
+    said = run("cmake", "-S", tmp_path, "-B", tmp_path / "build", f"-DCMAKE_PREFIX_PATH={prefix};{tmp_path}",
+               cwd=tmp_path)
+
+    assert "took 3." in said and "took 3.1." not in said
 
 
 def test_ones_own_program_by_pkg_config(prefix, tmp_path):
