@@ -1,0 +1,37 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The quickstarts with conda-forge's libraries. `./iot-ledger test newest` runs this with that Python."""
+
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import iotledger as il
+import pandas as pd
+import pytest
+
+ROOT = Path(__file__).resolve().parents[2]
+
+
+def test_the_simulator_has_loaded_the_libraries_of_this_environment():
+    il.Scenario.load("fabric-quickstart")
+    loaded = {line.split()[-1] for line in Path("/proc/self/maps").read_text().splitlines()}
+
+    for name in ("libnghttp2", "libcrypto", "libstdc++"):
+        assert {Path(path).parent for path in loaded if f"/{name}.so" in path} == {Path(sys.prefix, "lib").resolve()}
+
+
+@pytest.mark.parametrize("name", ["quickstart", "fabric-quickstart"])
+def test_a_quickstart_gives_the_summary_that_debians_libraries_give(name, tmp_path):
+    debian = {key: value for key, value in os.environ.items() if key != "LD_LIBRARY_PATH"}
+    for out, python, environment in (("newest", [sys.executable, "-W", "default"], None),
+                                     ("debian", ["/usr/bin/python3"], debian)):
+        done = subprocess.run([*python, "-m", "iotledger", "run", name, "--out", out], cwd=tmp_path, env=environment,
+                              capture_output=True, text=True, check=False)
+        assert done.returncode == 0, done.stderr
+        assert "deprecated" not in done.stderr.lower() and "future version" not in done.stderr
+        assert (tmp_path / out / "report.html").is_file()
+
+    pd.testing.assert_frame_equal(il.Result(tmp_path / "newest").summary, il.Result(tmp_path / "debian").summary)
