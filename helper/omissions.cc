@@ -391,6 +391,14 @@ CheckProtocols(const ScenarioPoint& point, const Warn& warn)
             }
         }
     }
+    if (point.Has("mqtt") && point.GetCount("mqtt.bridgedBrokers") > 0 &&
+        quantity::ParseSize(point.FindText("mqtt.maxQueuedBytes")).value_or(0) > 0)
+    {
+        WarnAt(warn,
+               point,
+               "mqtt.maxQueuedBytes",
+               "a byte limit for a bridge's outgoing queue. Only mqtt.maxQueuedMessages limits it");
+    }
     const bool hasMlDsa = point.GetText("network.transport") == "tls" &&
                           HasPrefix(point.FindText("network.tls.certificate"), "ml-dsa");
     const bool signs = point.Has("fabric") ||

@@ -42,6 +42,7 @@ RULES = [
      {"hosts.publisher.power.busy": "1W"}),
     ("disks", {**TRAFFIC, **LEDGER, "mqtt.persistence": True, "hosts.broker.disk.syncLatency": "9ms"},
      {"mqtt.persistence": False}),
+    ("byte limit", {**TRAFFIC, "mqtt.bridgedBrokers": 1, "mqtt.maxQueuedBytes": "1KB"}, {"mqtt.bridgedBrokers": 0}),
     ("load averages", {**TRAFFIC, "traffic.subscribers": {"topics": ["$SYS/broker/load/#"]}},
      {"traffic.subscribers": {"topics": ["#"]}}),
     ("ML-DSA", {"keyVerification.verification": "digest", "crypto.keyType": "ml-kem-768"}, {"crypto.keyType": "rsa"}),
