@@ -6,8 +6,9 @@
 # Published figures are averages and stand for the median; their spread (factors) is that of RSA
 # decryption in x86-server. To replace all this by measurements: ./iot-ledger calibrate on a board.
 #
-# Sockets and intercepts are a rough estimate, 6.5 x x86-server: ECDSA P-256 verification with OpenSSL 1.1.1d takes
-# 645 us on this board (gist HimaJyun f05d3017, openssl speed), and about 100 us on a server (epyc-go-1.19).
+# Sockets and intercepts are a rough estimate, 6.5 x x86-server. The factor is that of an older library, not of the rows
+# below: ECDSA P-256 verification with OpenSSL 1.1.1d takes 645 us on this board (gist HimaJyun f05d3017, openssl
+# speed), and about 100 us on a server (epyc-go-1.19).
 #
 # RSA-512 and RSA-1024 are scaled from RSA-2048 by the geometric mean of the ratios in two published
 # openssl speed results, in private/public operations a second at 512, 1024 and 2048 bit:

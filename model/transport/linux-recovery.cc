@@ -59,7 +59,6 @@ LinuxRecovery::Reduce(TcpSocketState& state)
     {
         if (state.m_isRetransDataAcked)
         {
-            // A sender that is ahead of what has arrived pays that back first.
             const int64_t credit = m_delivered - m_sent;
             allowed = (credit < 0 ? credit : std::max(credit, delivered)) + segment;
         }

@@ -25,7 +25,9 @@ namespace iotledger
  *
  * ns-3's TcpPrrRecovery differs from release to release. This class gives the same windows in all.
  *
- * Source: RFC 6937, section 3; Linux, tcp_cwnd_reduction, for the condition of the extra segment.
+ * Source: RFC 6937, section 3, and ns-3.37's TcpPrrRecovery, with which doc/tcp.rst was measured.
+ * As there, the extra segment needs an acknowledged retransmission, and a sender that has sent more
+ * than has arrived gets that much less. The RFC deducts nothing.
  */
 class LinuxRecovery : public PortableRecoveryOps<TcpRecoveryOps>
 {
