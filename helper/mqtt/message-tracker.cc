@@ -62,7 +62,8 @@ class MessageTracker::Copy final : public MqttCopy
     bool isInTransit{false}; //!< its hop ends at a broker or a bridge, not at a subscriber
     bool wasAbsent{false};   //!< the client was, at `time`
     bool isOnConnection{false};
-    bool isTimed{false}; //!< its subscriber is
+    bool isStranded{false}; //!< it is in transit, and the subscribers behind it have their copies
+    bool isTimed{false};    //!< its subscriber is
 
   private:
     void Take(Step step) override
@@ -415,6 +416,7 @@ MessageTracker::Finish(MessageBalance& balance)
                 copy->fate.cause =
                     m_outages.FindObstacle(GetHop(client, copy->isToBroker), GetNow(), isAbsent);
             }
+            AddStranded(*copy);
         }
         Settle(*message);
     }
@@ -544,6 +546,7 @@ MessageTracker::AddCopy(Message& message, const Client& client, bool isToBroker,
     copy.qos = qos;
     copy.isToBroker = isToBroker;
     copy.wasAbsent = false;
+    copy.isStranded = false;
     return copy;
 }
 
@@ -603,6 +606,7 @@ MessageTracker::Release(Copy& copy)
     {
         copy.fate = {MessageFate::LOST, FindCause(copy, LossCause::CONNECTION_LOST)};
     }
+    AddStranded(copy); // now: a retained message is settled long after, with other subscribers
     if (--message.held > 0)
     {
         return;
@@ -642,6 +646,7 @@ MessageTracker::AddMissed(const Copy& routed,
     {
         m_clients[made->share != 0 ? made->share : made->client]->round = m_round;
     }
+    const Copy* routedLast = message.newest;
     for (const auto* subscription : m_wanted.Find(message.topic))
     {
         const Client& client = *m_clients[subscription->client];
@@ -663,11 +668,20 @@ MessageTracker::AddMissed(const Copy& routed,
             missed->fate = {MessageFate::LOST, m_outages.FindObstacle(hop, GetNow(), true)};
         }
     }
+    for (Copy* missed = message.newest; missed != routedLast; missed = missed->older)
+    {
+        AddStranded(*missed);
+    }
 }
 
 void
-MessageTracker::AddStranded(const Copy& stuck)
+MessageTracker::AddStranded(Copy& stuck)
 {
+    if (!stuck.isInTransit || stuck.fate.outcome == MessageFate::DELIVERED ||
+        std::exchange(stuck.isStranded, true))
+    {
+        return;
+    }
     Message& message = *stuck.message;
     const Client& sender = *m_clients[stuck.client];
     const auto isBehind = [&](const Client& client) {
@@ -717,23 +731,13 @@ MessageTracker::Settle(Message& message)
 {
     bool hasSubscriber = false;
     std::vector<const Copy*> rivals;
-    // AddStranded adds newer copies, which the next round takes.
-    for (const Copy* done = nullptr; done != message.newest;)
+    for (const Copy* copy = message.newest; copy; copy = copy->older)
     {
-        const Copy* begin = message.newest;
-        for (const Copy* copy = begin; copy != done; copy = copy->older)
+        if (!copy->isInTransit)
         {
-            if (!copy->isInTransit)
-            {
-                hasSubscriber = true;
-                message.isRepeated ? rivals.push_back(copy) : Count(message, *copy);
-            }
-            else if (copy->fate.outcome != MessageFate::DELIVERED)
-            {
-                AddStranded(*copy);
-            }
+            hasSubscriber = true;
+            message.isRepeated ? rivals.push_back(copy) : Count(message, *copy);
         }
-        done = begin;
     }
     if (!hasSubscriber && message.oldest->isToBroker)
     {

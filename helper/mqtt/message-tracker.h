@@ -101,7 +101,10 @@ class MessageTracker : public SimpleRefCount<MessageTracker>
                    uint32_t broker,
                    const Copy* older,
                    const std::string& except);
-    void AddStranded(const Copy& stuck); //!< adds copies of its fate for subscribers behind its hop
+
+    /// Adds copies of its fate for the present subscribers behind its hop, once, if it is in
+    /// transit and was not routed.
+    void AddStranded(Copy& stuck);
 
     /// Adds a copy that is never sent. @return null if it has done so since m_round was raised
     Copy* AddOwed(Message& message, const WantedSubscriptions::Subscription& subscription);

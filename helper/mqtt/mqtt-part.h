@@ -8,7 +8,6 @@
 #define MQTT_PART_H
 
 #include "ns3/ptr.h"
-#include "ns3/ptr.h"
 #include "ns3/simulation-part.h"
 
 #include <memory>

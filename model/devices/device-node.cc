@@ -11,6 +11,7 @@
 #include "ns3/simulator.h"
 #include "ns3/trace-handlers.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace ns3
@@ -353,6 +354,10 @@ DeviceNode::Crash()
     m_isConnected = false;
     m_hasTried = false;
     StopProgram(true);
+    for (const auto& [filter, subscription] : m_subscriptions)
+    {
+        m_earlierFilters.push_back(filter);
+    }
     m_subscriptions.clear();
     EndAll(Publication::Outcome::LOST);
 }
@@ -388,6 +393,7 @@ DeviceNode::StartIfReady()
     {
         m_isRunning = true;
         m_program->Start();
+        ForgetEarlierFilters();
     }
 }
 
@@ -419,6 +425,7 @@ DeviceNode::HandleConnected()
         }
     }
     m_isRunning ? m_program->HandleConnected() : StartIfReady();
+    ForgetEarlierFilters();
 }
 
 void
@@ -450,7 +457,33 @@ DeviceNode::AskFor(const std::string& filter)
                      isGranted = !suback.reasonCodes.empty() &&
                                  !IsFailure(suback.reasonCodes.front())] { done(isGranted); });
             }
+            ForgetEarlierFilters();
         });
+}
+
+void
+DeviceNode::ForgetEarlierFilters()
+{
+    if (m_earlierFilters.empty() || !m_client->GetObserver())
+    {
+        return;
+    }
+    // The program first takes its next step, which may be another subscription.
+    Simulator::ScheduleNow(m_callbacks->Bind([this] {
+        const auto isPending = [](const auto& entry) { return !entry.second.waiting.empty(); };
+        if (!m_isRunning || !m_client->IsConnected() || m_client->GetConnack().sessionPresent ||
+            std::any_of(m_subscriptions.begin(), m_subscriptions.end(), isPending))
+        {
+            return; // a session that the broker has kept still has the subscriptions
+        }
+        for (const auto& filter : std::exchange(m_earlierFilters, {}))
+        {
+            if (m_subscriptions.count(filter) == 0)
+            {
+                m_client->GetObserver()->HandleRequested(filter, false);
+            }
+        }
+    }));
 }
 
 void

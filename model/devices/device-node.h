@@ -188,6 +188,11 @@ class DeviceNode : public Object, public Crashable
     void HandleConnected();
     void HandleLost(const std::string& clientId, const std::string& why);
     void AskFor(const std::string& filter);
+
+    /// Tells the observer which filters from before a crash are no longer wanted, as soon as the
+    /// restarted program waits for no subscription.
+    void ForgetEarlierFilters();
+
     void End(std::list<Pending>::iterator pending, Publication::Outcome outcome);
     void EndAll(Publication::Outcome outcome);
     void ReportIdleness();
@@ -212,6 +217,7 @@ class DeviceNode : public Object, public Crashable
     std::map<std::string, Subscription> m_subscriptions; //!< by filter
     std::optional<Lifeline> m_callbacks{std::in_place};  //!< of the program; replaced when it stops
     std::optional<Lifeline> m_receipts{std::in_place};   //!< replaced when m_pending is emptied
+    std::vector<std::string> m_earlierFilters;           //!< subscribed to before a crash
 
     TraceSource<const Publication&> m_published;
     TraceSource<const Row&> m_recorded;

@@ -62,6 +62,37 @@ def reader_of(qos, *filters):
     return reader
 
 
+@pytest.mark.parametrize("retain", [False, True])
+@pytest.mark.parametrize("begin, end, expected", [(0, 15, {"lost": 1}), (25, 30, {"no-subscriber": 1})])
+def test_a_loss_between_brokers_counts_for_those_who_subscribed_at_that_time(begin, end, expected, retain):
+    async def sensor(node):
+        await node.sleep(6)
+        node.publish("t", 1, 0, retain=retain)
+
+    async def reader(node):
+        await node.sleep(begin)
+        await node.subscribe("t")
+        await node.sleep(end - begin)
+        node.unsubscribe("t")
+        await node.sleep(5)
+
+    scenario = plant("40s", mqtt={"bridgedBrokers": 2},
+                     faults=[{"type": "crash", "node": "broker", "at": "4s", "until": "10s"}])
+    result = il.run(scenario, devices={"sensor": sensor, "reader": reader})
+
+    assert counts(result, "outcome") == expected
+
+
+def test_a_restarted_device_no_longer_counts_for_filters_that_it_does_not_subscribe_to_again():
+    async def reader(node):
+        await reader_of(0, "a", "t" if node.now < 5 else "other")(node)
+
+    scenario = plant("30s", faults=[{"type": "crash", "node": "reader1", "at": "5.5s", "until": "7.5s"}])
+    result = il.run(scenario, devices={"sensor": sensor_of(0, 20), "reader": reader})
+
+    assert counts(result, "outcome") == {"ok": 5, "lost": 2, "no-subscriber": 13}  # one a second
+
+
 def test_terminal_report_summary_and_find_tell_what_a_full_queue_dropped(tmp_path, capfd):
     (tmp_path / "parts.py").write_text(PARTS)
     path, out = tmp_path / "scenario.yaml", tmp_path / "out"
