@@ -61,6 +61,20 @@ def half_width(samples: Sequence[float]) -> float:
     return student_t(count - 1) * stddev_of(samples) / math.sqrt(count) if count > 1 else math.nan
 
 
+def pooled_half_width(runs: Sequence[tuple[int, float]]) -> float:
+    """The same for the mean of all values of some independent runs, by the jackknife (Tukey's pseudo-values).
+
+    If all runs have equally many values, this is `half_width` of their means.
+
+    @param runs the number of values of each, and their sum
+    """
+    if len(runs) < 2:
+        return math.nan
+    count, total = sum(own for own, _ in runs), math.fsum(own for _, own in runs)
+    mean = total / count
+    return half_width([(len(runs) - 1) * (part - size * mean) / (count - size) for size, part in runs])
+
+
 def has_intervals(summary: pd.DataFrame) -> bool:
     """Whether a summary has confidence intervals. That of a single repetition has none."""
     return bool(summary["ci95"].notna().any())
@@ -89,6 +103,6 @@ def describe(values: np.ndarray, runs: np.ndarray) -> dict[str, float]:
     return {
         "count": len(data), "mean": mean, "stddev": stddev,
         "min": float(values.min()), **percentiles(values), "max": float(values.max()),
-        "ci95": half_width([mean_of(values[runs == number].tolist()) for number in numbers]) if len(numbers) > 1
-        else math.nan,
+        "ci95": math.nan if len(numbers) < 2 else pooled_half_width(
+            [(len(own), math.fsum(own.tolist())) for own in (values[runs == number] for number in numbers)]),
     }

@@ -134,7 +134,7 @@ were in that part. All else is of all rows.
 
 `mean`, `stddev` (of the sample) and the percentiles (interpolated linearly) are over the values of all
 repetitions. `ci95` is half the width of the 95 % confidence interval of the mean by Student's t. Its
-samples are the repetitions' means, which are independent. It is empty unless two repetitions have values.
+standard error is the jackknife's over the repetitions, which are independent. It is empty unless two repetitions have values.
 """
 
 from __future__ import annotations

@@ -12,7 +12,7 @@ import numpy as np
 import pandas as pd
 
 from .measures import Kind
-from .quantities import Quantity, half_width, mean_of, percentiles
+from .quantities import Quantity, mean_of, percentiles, pooled_half_width
 
 FEWEST_STEPS, MOST_STEPS = 10, 60  # of a curve over time
 OFTEN = 4  # what ends in a step, in the mean, unless that makes too few steps
@@ -57,12 +57,12 @@ class Moments:
         mean = math.fsum(total for _, total, _ in pieces) / self.count
         squares = math.fsum(about + count * (total / count - mean) ** 2 for count, total, about in pieces)
         stddev = math.sqrt(squares / (self.count - 1)) if self.count > 1 else math.nan
-        means = [math.fsum(total for _, total, _ in of_run) / sum(count for count, _, _ in of_run)
-                 for of_run in self._pieces.values()]
+        runs = [(sum(count for count, _, _ in of_run), math.fsum(total for _, total, _ in of_run))
+                for of_run in self._pieces.values()]
         some = kept if self.count > len(self._first) and len(kept) else self._first or [math.nan]
         return {"count": self.count, "mean": mean, "stddev": stddev, "min": min(map(min, self._extremes.values())),
                 **percentiles(some), "max": max(map(max, self._extremes.values())),
-                "ci95": half_width(means)}
+                "ci95": pooled_half_width(runs)}
 
 
 class Course:

@@ -53,6 +53,19 @@ def test_the_interval_of_repetitions_contains_the_long_run_mean(runs, repetition
     assert hits >= 0.88 * SEEDS
 
 
+@pytest.mark.parametrize("repetitions", [5, 30])
+def test_the_interval_is_of_the_printed_mean_where_runs_with_more_messages_are_slower(repetitions):
+    """A run has 1 to 100 messages, each as many seconds late: a message is (2 * 100 + 1) / 3 s late on average."""
+    draw, hits = np.random.default_rng(1), 0
+    for _ in range(1000):
+        counts = draw.integers(1, 101, repetitions)
+        found = quantities.describe(np.repeat(counts, counts).astype(float), np.repeat(range(repetitions), counts))
+        hits += abs(found["mean"] - 201 / 3) <= found["ci95"]
+
+    print(f"{hits} of 1000 intervals of {repetitions} repetitions contain the mean")
+    assert 900 <= hits <= 975
+
+
 @pytest.mark.parametrize("repetitions", [1, 2, 5])
 def test_few_results_that_differ_only_in_their_seeds_are_called_different(runs, repetitions):
     means = np.array([run["latency_s"].mean() for run in runs])
