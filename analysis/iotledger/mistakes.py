@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import contextlib
+import dis
 import inspect
 import opcode
 import os
@@ -14,8 +15,8 @@ import threading
 import time
 import traceback
 import warnings
-from functools import partial
-from types import FrameType, TracebackType
+from functools import lru_cache, partial
+from types import CodeType, FrameType, TracebackType
 from typing import Any, Callable, Iterable, Iterator
 
 from . import _core
@@ -75,6 +76,25 @@ def _definition(function: Any) -> tuple[str, str]:
         function = function.func
     code = getattr(function, "__code__", None)
     return (code.co_name, f"{code.co_filename}:{code.co_firstlineno}: ") if code else ("run", "")
+
+
+def check_truth_test(frame: FrameType) -> None:
+    """Somebody asks whether a Future is true. @throws TypeError if it comes straight from a call
+
+    One in a variable gets a warning only, as the program may just ask whether that is None.
+    """
+    if frame.f_code.co_filename.startswith(OURS):
+        return
+    advice = "a Future is always true, whatever its result: write 'if await …'"
+    if _follows_call(frame.f_code, frame.f_lasti):
+        raise TypeError(f"'await' is missing: {advice}")
+    warnings.warn(f"'await' may be missing: {advice}, or compare with None", RuntimeWarning, stacklevel=3)
+
+
+@lru_cache(maxsize=256)
+def _follows_call(code: CodeType, offset: int) -> bool:
+    earlier = [step.opname for step in dis.get_instructions(code) if step.offset < offset]
+    return bool(earlier) and earlier[-1].startswith("CALL")
 
 
 def explained(error: BaseException) -> BaseException:

@@ -40,6 +40,12 @@ class Future(_core.Future, Generic[T]):
 
         def __await__(self) -> Generator[Any, None, T]: ...
 
+    def __bool__(self) -> bool:
+        """Always true, which is never the answer that `if node.receive():` asks for."""
+        if not isinstance(self, Task):
+            mistakes.check_truth_test(sys._getframe(1))
+        return True
+
     def _abandon(self) -> None:
         """A task that has awaited it has ended."""
 

@@ -132,3 +132,28 @@ def test_the_command_shows_the_line(call, words, tmp_path):
     _, complaint, code = command("run", "plant.yaml", cwd=tmp_path)
 
     assert code == 1 and f'meter.py", line 6, in meter\n    {call}\n' in complaint and words in complaint
+
+
+@pytest.mark.parametrize("body", ["if node.receive(1): node.record(got=1)", "while not node.publish('a'): pass"])
+def test_a_call_is_no_condition_without_await(body):
+    part, line = load(f"async def part(node):\n {body}  # here")
+
+    with pytest.raises(TypeError, match="'await' is missing: a Future is always true") as raised:
+        il.run(SMALL, devices={"meter": part})
+
+    assert ("mine.py", line) in [tuple(frame)[:2] for frame in traceback.extract_tb(raised.tb)]
+
+
+def test_a_future_in_a_variable_may_be_tested_with_a_warning():
+    async def part(node):
+        pending, task = node.receive(1), node.spawn(pause(node))
+        node.record(both=int(bool(task and pending)))
+
+    async def pause(node):
+        await node.sleep(1)
+
+    with pytest.warns(RuntimeWarning, match="'await' may be missing") as warned:
+        result = il.run(SMALL, devices={"meter": part})
+
+    assert [own.filename for own in warned if own.category is RuntimeWarning] == [__file__]
+    assert result.devices["both"].tolist() == [1]
