@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Any, Iterator, Mapping, NamedTuple
 
+from .inputs import PART
 from .points import parse_quantity, yaml_text, yaml_value
 from .stored import FORMAT, flat
 
@@ -75,8 +76,11 @@ def match(a: Side, b: Side) -> tuple[list[Pair], list[str]]:
     is_one_sided = len({side.letter for _, side, _ in own}) < 2
     matched = [key for key in keys if not is_one_sided or key in a.swept and key in b.swept]
 
+    by_name = {key for key in matched if _names_copies(a, b, key)}
+
     def place(side: Side, point: int) -> tuple[Any, ...]:
-        return tuple(meaning(side.points[point].get(key) or side.fixed(key)) for key in matched)
+        values = (side.points[point].get(key) or side.fixed(key) for key in matched)
+        return tuple(meaning(_file_name(value) if key in by_name else value) for key, value in zip(matched, values))
 
     at: dict[tuple[Any, ...], list[int]] = {}
     for point in b.points:
@@ -93,6 +97,17 @@ def match(a: Side, b: Side) -> tuple[list[Pair], list[str]]:
             notes.append(f"Left out for lack of a partner: {len(side.points) - len(paired)} of the "
                          f"{len(side.points)} points of {side.letter}.")
     return pairs, notes
+
+
+def _names_copies(a: Side, b: Side, key: str) -> bool:
+    """Whether a key names the copies of files in a result, as when that is run again, and their names tell them apart."""
+    values = [side.swept.get(key, []) for side in (a, b)]
+    return (any(PART.match(value) for own in values for value in own)
+            and all(len(set(map(_file_name, own))) == len(own) for own in values))
+
+
+def _file_name(path: str) -> str:
+    return path.rpartition("/")[2]
 
 
 def differences(a: Side, b: Side, swept: Mapping[str, str]) -> dict[str, tuple[str, str]]:

@@ -130,6 +130,13 @@ def test_points_are_matched_by_what_their_values_mean():
     assert list(axes.lines[-1].get_xdata()) == [2] * 4
 
 
+def test_swept_files_are_matched_with_the_copies_that_a_result_has_of_them():
+    a = sweep("a", {"times": ["data/t1.txt", "data/t2.txt"]}, lambda name, _: int(name[-5]))
+    b = sweep("b", {"times": [f"inputs/{'b' * 12}/t2.txt", f"inputs/{'a' * 12}/t1.txt"]}, lambda name, _: int(name[-5]))
+
+    assert means(il.compare(a, b))[["point_b", "verdict"]].values.tolist() == [[2, "same"], [1, "same"]]
+
+
 def test_a_single_run_stands_beside_each_point_of_a_sweep(capsys):
     single = write_run(Path("one"), publishes=published([1, 2, 3]))
 
