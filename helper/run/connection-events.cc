@@ -23,6 +23,13 @@ namespace
 
 using Text = const std::string&;
 
+/// @return how events name a client. A real program's id may look like a spreadsheet's formula.
+std::string
+NameClient(Text clientId)
+{
+    return clientId.find_first_of("=+-@ \t\r\n") == 0 ? "client " + clientId : clientId;
+}
+
 /// @return why a broker has lost a client; empty if it has not, or `malformed` tells.
 std::string
 Describe(MqttSessionEnd end)
@@ -102,11 +109,11 @@ ConnectionEvents::Watch(Ptr<MqttBroker> broker, const std::string& node)
             const auto why = Describe(end);
             if (!why.empty())
             {
-                HandleLost(m_accounts, node, clientId, why);
+                HandleLost(m_accounts, node, NameClient(clientId), why);
             }
         }));
     broker->TraceConnectWithoutContext("Connected", MakeSink<Text>([this, node](Text clientId) {
-                                           HandleMade(m_accounts, node, clientId);
+                                           HandleMade(m_accounts, node, NameClient(clientId));
                                        }));
 }
 

@@ -19,10 +19,13 @@ def test_no_cell_begins_with_the_identifier_of_a_guest(tmp_path):
         client = Client(served.port, "=1+1")
         client.send(packet(0x30, text("t") + bytes(2000)))
         assert client.read() is None
+        twins = [Client(served.port, "=1+1") for _ in range(2)]
+        assert twins[0].read() is None  # the second has taken its session over
         served.stop()
 
         cells = [cell for row in served.table("events") for cell in row.values() if "=1+1" in cell]
         assert any(cell.startswith("client =1+1: a packet larger") for cell in cells)
+        assert "client =1+1: connected anew" in cells
         assert not any(cell.startswith("=") for cell in cells)
 
 
