@@ -574,7 +574,8 @@ TEST_P(TlsChannelCosts, HoldTheAsymmetricOperationsOfTheProfile)
     {
         const Time busy = world.hosts[i]->GetBusyTime();
         EXPECT_GT(busy, expected[i]) << i;
-        EXPECT_LT(busy, 2 * expected[i]) << i; // symmetric operations and the costs' spread
+        // Symmetric operations and the costs' spread; the former take up to 1 ms on this board.
+        EXPECT_LT(busy, expected[i] + std::max(expected[i], MilliSeconds(1))) << i;
     }
 }
 
