@@ -110,13 +110,26 @@ def _has_all_machines(table: Table) -> bool:
     return all(row[table.text_columns] for row in table.rows)
 
 
+def _notes(tables: Tables, table: Table) -> list[str]:
+    """What a reader has to know about the table."""
+    notes = [] if _has_all_machines(table) else [RADIO_ONLY]
+    if "publishes" in tables and len(tables.publishes) and not any(name in tables for _, name, _ in WORK):
+        ends = pd.DataFrame({"last": tables.whole("publishes").spans["end"],
+                             "run": tables.resources.groupby(RUN)["time_s"].max()})
+        for last, run in ends[ends["last"] < ends["run"] / 2].head(1).itertuples(index=False):
+            notes.append(f"The programs published nothing after {human(last, 's')} of a run of {human(run, 's')}. The "
+                         "figures include that idle time: to leave it out, shorten devices.duration or let waiting "
+                         "programs time out.")
+    return notes
+
+
 def print_summary(tables: Tables, summary: pd.DataFrame) -> None:
     """Prints the joules at each point, if any are known."""
     if (summary["unit"] == "J").any():
         table = _table(tables, summary)
         print_table("energy", table.head, table.rows, ("role", "for one"))
-        if not _has_all_machines(table):
-            print(RADIO_ONLY)
+        for note in _notes(tables, table):
+            print(note)
 
 
 def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
@@ -125,4 +138,4 @@ def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         table = _table(tables, summary)
         yield Section("Energy", "The joules of all nodes of a role, divided by the number of things that they work "
                       "for. Idle is what the machines draw anyway; busy and radio come on top."
-                      f"{'' if _has_all_machines(table) else f' {RADIO_ONLY}'}", tables=[table])
+                      + "".join(f" {note}" for note in _notes(tables, table)), tables=[table])

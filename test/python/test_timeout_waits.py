@@ -5,7 +5,7 @@
 
 import iotledger as il
 import pytest
-from iotledger import summary, tables
+from iotledger import energy, summary, tables
 
 BOARD = {"profile": "esp32", "power": {"idle": "30uW", "busy": "10mW"}}
 SERVER = {"power": {"idle": "40W", "busy": "100W"}}
@@ -154,3 +154,19 @@ def test_long_tables_leave_the_wait_out_too(monkeypatch):
     assert "resources" in found.shares
     for name in ("energy.device.power", "energy.device.operation", "energy.broker.reading"):
         assert parts[name] == pytest.approx(means(result)[name])
+
+
+@pytest.mark.parametrize("duration, is_noted", [("15s", False), ("1h", True)])
+def test_a_program_that_waits_long_after_the_last_message_gets_a_note(duration, is_noted, capsys):
+    async def sensor(node):
+        await node.sleep(10)
+        await node.publish("t", 1)
+
+    async def reader(node):
+        await node.receive()
+
+    result = il.run({"network": {"fidelity": "message"}, "hosts": {"sensor": BOARD}, "devices": {"duration": duration}},
+                    devices={"sensor": sensor, "reader": reader})
+    energy.print_summary(tables.Tables(result.folder), result.summary)
+
+    assert ("of a run of 3600 s" in capsys.readouterr().out) == is_noted
