@@ -7,6 +7,7 @@ A resolved scenario names files by absolute paths. A stored one names the copies
 
     inputs/DIGEST/board.yaml    a profile, a file of times, or recorded rates; other contents have another folder
     inputs/code/plant.py        the modules of one root, with those that they import; further roots are code2, code3
+    inputs/.copies.json         the files that were copied here, with their SHA-256; no others are ever removed
     recording.bin               what `serve` has recorded
 
 `include`, configtx and Caliper files need no copy: a resolved scenario has their contents.
@@ -16,19 +17,22 @@ from __future__ import annotations
 
 import contextlib
 import errno
+import fcntl
 import glob
 import hashlib
+import json
 import os
 import re
 import shutil
 import uuid
 from pathlib import Path, PurePath
-from typing import Iterable, Mapping, NamedTuple
+from typing import Iterable, Iterator, Mapping, NamedTuple
 
 from . import manifest, mentions, modules
 from .mentions import CODE, MARK, PROFILE, TEMPLATE, Mention, Place
 
 FOLDER = "inputs"
+COPIES = f"{FOLDER}/.copies.json"
 RECORDING = "recording.bin"
 RECORDING_KEY = "serve.recording"
 UP = "../"  # from the scenario of a point to the result folder
@@ -116,15 +120,16 @@ class Inputs:
 
     def write(self, folder: Path) -> None:
         """Makes the copies that a result folder lacks."""
-        for name, source in {name: source for own in self._all() for name, source in own.copies.items()}.items():
-            _copy(source, folder / name)
+        sources = {name: source for own in self._all() for name, source in own.copies.items()}
+        copied = [name for name, source in sources.items() if _copy(source, folder / name)]
+        _note_copies(folder, [name for name in copied if name != RECORDING])
         for name, text in self.modules.items():
             _add_module(name, text, self.roots(folder))
 
     def check_place(self, folder: Path) -> None:
         """Refuses a folder where somebody's own files are in the place of copies. @throws FileExistsError"""
         for root, part in self._roots.items():
-            if (folder / part).exists() and part not in _parts_in(folder) and not (folder / part).samefile(root):
+            if any((folder / part).rglob("*.py")) and part not in _parts_in(folder) and not (folder / part).samefile(root):
                 raise FileExistsError(errno.EEXIST, "this folder is not a result's", str(folder / part))
 
     def would_replace_recording(self, folder: Path) -> bool:
@@ -133,12 +138,22 @@ class Inputs:
                    for own in self._all())
 
     def remove_older(self, folder: Path) -> None:
-        """Removes the copies of the result that a folder has, unless they are needed. Modules are copied anew."""
+        """Removes the copies that a folder has, unless they are needed or were edited. Modules are copied anew."""
+        if not (folder / COPIES).is_file():
+            return
         sources = [own.source.resolve() for own in self._all()]
-        for part in _parts_in(folder) - {_part_of(own) for own in self._all() if own.kind != CODE}:
-            if not any(source.is_relative_to((folder / part).resolve()) for source in sources):
-                shutil.rmtree(folder / part, ignore_errors=True)
-        with contextlib.suppress(OSError):  # it has other files, or is not there
+        needed = {_part_of(own) for own in self._all() if own.kind != CODE}
+        with _copies_in(folder) as copies:
+            for name in list(copies):
+                path, part = folder / name, "/".join(PurePath(name).parts[:2])
+                if part in needed or any(source.is_relative_to((folder / part).resolve()) for source in sources):
+                    continue
+                if copies.pop(name) == digest_of(CODE, path):
+                    path.unlink(missing_ok=True)
+                with contextlib.suppress(OSError):  # it has other files, or is not there
+                    for parent in PurePath(name).parents[:-2]:
+                        (folder / parent).rmdir()
+        with contextlib.suppress(OSError):
             (folder / FOLDER).rmdir()
 
     def _all(self) -> list[Input]:
@@ -192,6 +207,43 @@ def _parts_in(folder: Path) -> set[str]:
             for part in re.findall(f'"({PART.pattern})', path.read_text(encoding="utf-8", errors="replace"))}
 
 
+@contextlib.contextmanager
+def _copies_in(folder: Path) -> Iterator[dict[str, str]]:
+    """The digests of the copies in a result folder by their names, to be changed by one process at a time."""
+    handle = os.open(folder / FOLDER, os.O_RDONLY)
+    try:
+        with contextlib.suppress(OSError):  # without locks a name may get lost, and its copy stays
+            fcntl.flock(handle, fcntl.LOCK_EX)
+        copies = {}
+        with contextlib.suppress(FileNotFoundError, ValueError, AttributeError):
+            copies = {name: digest for name, digest in json.loads((folder / COPIES).read_bytes()).items()
+                      if PART.match(name) and ".." not in PurePath(name).parts}
+        yield copies
+        if copies:
+            _write(folder / COPIES, json.dumps(copies, indent=2, sort_keys=True).encode())
+        else:
+            (folder / COPIES).unlink(missing_ok=True)
+    finally:
+        os.close(handle)
+
+
+def _note_copies(folder: Path, names: list[str]) -> None:
+    if names:
+        with _copies_in(folder) as copies:
+            copies.update({name: manifest.file_digest(folder / name) for name in names})
+
+
+def leave_out_present(part: Path, folder: Path) -> None:
+    """Takes from a single run's files, which its manifest is to list, the copies that a folder has as somebody's own.
+
+    @param part has the run's files @param folder where they go, without the files of an older result
+    """
+    (part / COPIES).unlink(missing_ok=True)
+    for name in manifest.files_in(part / FOLDER):
+        if digest_of(CODE, folder / FOLDER / name) == manifest.file_digest(part / FOLDER / name):
+            (part / FOLDER / name).unlink()
+
+
 def add_modules(run: Path, roots: Roots) -> None:
     """Adds the modules that a finished run has read to the copies: some are imported only while it simulates."""
     folder = run / modules.FOLDER
@@ -205,14 +257,22 @@ def _add_module(name: str, text: bytes, roots: Roots) -> None:
     for copies in own or [copies for _, copies in roots]:
         target = Path(copies, name)
         if not target.is_file() or target.read_bytes() != text:
-            temporary = _temporary(target)
-            temporary.write_bytes(text)
-            os.replace(temporary, target)
+            _write(target, text)
+            _note_copies(Path(copies).parents[1], [f"{FOLDER}/{Path(copies).name}/{name}"])
 
 
-def _copy(source: Path, target: Path) -> None:
-    if not target.is_file() or manifest.file_digest(target) != manifest.file_digest(source):
-        os.replace(shutil.copyfile(source, _temporary(target)), target)
+def _write(target: Path, text: bytes) -> None:
+    temporary = _temporary(target)
+    temporary.write_bytes(text)
+    os.replace(temporary, target)
+
+
+def _copy(source: Path, target: Path) -> bool:
+    """@return whether the target was missing or had other contents"""
+    if target.is_file() and manifest.file_digest(target) == manifest.file_digest(source):
+        return False
+    os.replace(shutil.copyfile(source, _temporary(target)), target)
+    return True
 
 
 def _temporary(target: Path) -> Path:

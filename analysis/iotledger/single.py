@@ -16,7 +16,7 @@ from typing import Any, Callable, Iterable, Mapping
 
 from . import folders, listeners, manifest
 from .blame import is_blamed
-from .inputs import Inputs, add_modules
+from .inputs import Inputs, add_modules, leave_out_present
 from .listeners import Trace
 from .merge import TABLES
 from .result import Result
@@ -231,6 +231,7 @@ def _replace(folder: Path, part: Path, facts: Mapping[str, Any]) -> None:
     """Puts the files of a run in the place of an older one's."""
     folders.remove_listed(folder)
     folders.remove_points(folder, {})
+    leave_out_present(part, folder)
     names = manifest.files_in(part)
     for name in names:
         (folder / name).parent.mkdir(parents=True, exist_ok=True)

@@ -189,6 +189,42 @@ def test_a_result_that_replaces_another_leaves_none_of_its_copies_and_no_users_f
     assert (study / "mine/inputs/code/plant.py").read_text() == "mine"
 
 
+READS = """\
+from pathlib import Path
+async def meter(node):
+    node.record(reading=int(Path(__file__).with_name("data.csv").read_text()))
+"""
+OTHER = {"network": {"fidelity": "message"}, "keyVerification": {"rounds": 1}}
+
+
+def meters(program):
+    return f'network: {{ fidelity: message }}\ndevices: {{ meter: {{ program: "{program}:meter" }} }}\n'
+
+
+def test_a_users_files_among_the_copies_stay(study):
+    profiles = next(study.glob("results/inputs/*/board.yaml")).parent
+    mine = {"inputs/code/data.csv": "1", "inputs/code/lib/mine.py": "2", f"inputs/{profiles.name}/notes.txt": "3"}
+    write(study / "results", mine)
+
+    assert begin(study / "scenario.yaml", study / "results") == []
+    il.run(OTHER, out=study / "results", replace=True)
+
+    assert {path.relative_to(study / "results").as_posix(): path.read_text()
+            for path in study.glob("results/inputs/**/*") if path.is_file()} == mine
+
+
+def test_a_study_that_has_its_code_in_the_place_of_copies_loses_nothing(tmp_path):
+    mine = {"inputs/code/plant.py": READS, "inputs/code/other.py": "", "inputs/code/data.csv": "7",
+            "scenario.yaml": meters("inputs/code/plant.py")}
+    write(tmp_path, mine)
+
+    for _ in range(2):
+        assert list(il.run(tmp_path / "scenario.yaml", out=tmp_path).devices["reading"]) == [7]
+    il.run(OTHER, out=tmp_path, replace=True)
+
+    assert {name: (tmp_path / name).read_text() for name in mine} == mine
+
+
 def test_a_run_with_another_seed_is_refused_and_the_results_stay(tmp_path):
     scenario = il.Scenario.parse("seed: 3\nkeyVerification: { devices: 3, rounds: 1 }")
     il.run(scenario, out=tmp_path)
