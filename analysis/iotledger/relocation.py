@@ -71,6 +71,8 @@ def has_same_contents(facts: Mapping[str, Any], today: Files, folders: Sequence[
 def load(core: Any, path: str) -> Any:
     """Reads a scenario file. That of an earlier release's result names the files that the result keeps.
 
+    That of any result names the original modules while their copies are the same: they may open data beside them.
+
     @param core the module `iotledger._core`
     """
     kept = _with_kept_files(Path(path))
@@ -93,7 +95,7 @@ def _with_kept_files(path: Path) -> str | None:
 def _kept_file(mention: Mention, folder: Path, runs: Sequence[Path]) -> str | None:
     path = Path(inputs.path_in(mention))
     if not path.is_absolute():
-        return None
+        return _original_code(mention, folder, runs) if mention.kind == CODE else None
     if mention.key == RECORDING_KEY and path.name == RECORDING and (folder / RECORDING).is_file():
         return str(folder / RECORDING)
     for run in runs if mention.kind == CODE or mention.key == RECORDING_KEY else ():
@@ -108,4 +110,19 @@ def _kept_file(mention: Mention, folder: Path, runs: Sequence[Path]) -> str | No
             names = [os.path.join(*path.parts[first:]) for first in range(1, len(path.parts))]
             copies = filter(None, (modules.find(name, [str(run.parent / modules.FOLDER)]) for name in names))
             return next((f"{copy}:{mention.value.rpartition(':')[2]}" for copy in copies), None)
+    return None
+
+
+def _original_code(mention: Mention, folder: Path, runs: Sequence[Path]) -> str | None:
+    """The value that names the original of a copied module, if its root has all the files that are among the copies."""
+    path, stored = inputs.path_in(mention), mention.value.removeprefix(inputs.UP)
+    origins = (manifest.load(run.parent).get("origins", {}).get(stored) for run in runs)
+    if not (part := inputs.PART.match(path)) or not (origin := next(filter(None, origins), None)):
+        return None
+    original, copies = os.path.normpath(folder / origin), folder / part[0]
+    root = Path(original.removesuffix(path[part.end():]))
+    if os.path.isfile(original) and (folder / path).is_file() and all(
+            inputs.digest_of(CODE, root / name) == manifest.file_digest(copies / name)
+            for name in manifest.files_in(copies) if "__pycache__" not in name):
+        return f"{original}:{stored.rpartition(':')[2]}"
     return None

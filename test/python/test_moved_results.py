@@ -225,6 +225,18 @@ def test_a_study_that_has_its_code_in_the_place_of_copies_loses_nothing(tmp_path
     assert {name: (tmp_path / name).read_text() for name in mine} == mine
 
 
+def test_a_results_scenario_finds_data_beside_the_original_code_while_the_copies_are_the_same(tmp_path):
+    write(tmp_path, {"plant.py": READS, "data.csv": "7", "scenario.yaml": meters("plant")})
+    out = il.sweep(tmp_path / "scenario.yaml", out=tmp_path / "out").folder
+
+    assert [il.run(path).devices["reading"][0] for path in (out / "scenario.yaml", out / "0001/scenario.yaml")] == [7, 7]
+    assert begin(out / "scenario.yaml", out) == []
+    write(out, {"inputs/code/data.csv": "8"})
+    assert list(il.run(out / "scenario.yaml").devices["reading"]) == [8]
+    write(tmp_path, {"data.csv": "8", "plant.py": READS.replace("int(", "-int(")})
+    assert list(il.run(out / "scenario.yaml").devices["reading"]) == [8]
+
+
 def test_a_run_with_another_seed_is_refused_and_the_results_stay(tmp_path):
     scenario = il.Scenario.parse("seed: 3\nkeyVerification: { devices: 3, rounds: 1 }")
     il.run(scenario, out=tmp_path)
