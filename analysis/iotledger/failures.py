@@ -135,14 +135,15 @@ def rows_of(tables: Tables, most: int) -> list[list[str]]:
     """
     found = list(balance.failures(tables))
     for name, told in WORDS.items():
-        if name not in tables or name == "telemetry" and "balance" in tables:
+        if name not in tables:
             continue
         ends = tables.whole(name).ends
         bad = ends[~ends["is_good"]]
         if name == "operations":
             bad = bad[~bad["outcome"].isin(ATTACKED)]
-        elif name == "publishes":  # the balance lacks them in results of earlier releases, and with a real broker
-            bad = bad[~bad["group"].isin(tables.balance["group"])]
+        elif name in ("telemetry", "publishes"):  # the balance lacks runs of earlier releases, and a real broker's groups
+            keys = ["point", "run", *(["group"] if name == "publishes" else [])]
+            bad = bad[~pd.MultiIndex.from_frame(bad[keys]).isin(list(tables.balance[keys].itertuples(index=False)))]
         what = bad["operation"] if name == "operations" else pd.Series(told.nouns, bad.index)
         if name in ("transactions", "publishes"):
             what = what + " of " + bad[KINDS[name].words[0]]

@@ -10,6 +10,7 @@ import csv
 import io
 import os
 import tempfile
+import warnings
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, BinaryIO, Callable, Mapping, Sequence
 
@@ -25,6 +26,8 @@ if TYPE_CHECKING:
 TABLES = ("operations.csv", "telemetry.csv", "requests.csv", "streams.csv", "transactions.csv", "blocks.csv",
           "resources.csv", "events.csv", "caliper.csv", "messages.csv", "publishes.csv", "devices.csv",
           "conflicts.csv", "handshakes.csv", "load.csv", "guests.csv", "balance.csv", "deliveries.csv")
+# Runs that are kept from an earlier release lack these, though their scenario is the same.
+LATER_TABLES = ("conflicts.csv", "handshakes.csv", "load.csv", "balance.csv", "deliveries.csv")
 BLOCK = 1 << 20  # bytes that are copied at a time
 UNFINISHED = "unfinished"  # folder in that of a sweep
 AS_PARQUET = {name: name.replace(".csv", ".parquet") for name in TABLES if name != "caliper.csv"}  # if asked for
@@ -134,12 +137,16 @@ def points_of(facts: Mapping[str, Any], scenario_yaml: str) -> list[Point]:
 
 
 def merge_tables(out: Path, runs: Sequence[tuple[Point, Path]]) -> None:
-    """Joins each kind of table that all runs have, with the point and its values in front."""
+    """Joins each kind of table that all runs have, or some if it is a later one, with the point and its values in front."""
     swept = cells(list({point.number: point for point, _ in runs}.values()))
     for name in TABLES:
-        parts = [(point, folder / name) for point, folder in runs]
-        if not all(path.is_file() for _, path in parts):
+        parts = [(point, folder / name) for point, folder in runs if (folder / name).is_file()]
+        if len(parts) < (1 if name in LATER_TABLES else len(runs)):
             continue
+        if name == "balance.csv" and (lacking := len(runs) - len(parts)):
+            warnings.warn(f"{out}: {lacking} of {len(runs)} runs {'has' if lacking == 1 else 'have'} no message balance, "
+                          "as is so with runs kept from an earlier release; the balance and the deliveries are those of "
+                          "the others", stacklevel=2)
         temporary = out / f"{name}.part"
         with open(temporary, "wb") as target:
             _join(target, parts, swept)

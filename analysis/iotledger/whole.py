@@ -115,8 +115,8 @@ def step_width(span: float, steps: int) -> float:
 class Whole:
     """What the rows of a table tell that each tell of something that ended.
 
-    `ends` says how many ended how, in columns `point`, those of the kind's words, `is_good`, `whom` (it hit, if it
-    ended badly) and `count`. `slowest` are the rows that took longest of those that ended well, `spans` when the
+    `ends` says how many ended how, in columns `point`, `run`, those of the kind's words, `is_good`, `whom` (it hit, if
+    it ended badly) and `count`. `slowest` are the rows that took longest of those that ended well, `spans` when the
     first began and the last ended [s], by point and run, and `course` how many ended when in one run.
     """
 
@@ -131,7 +131,7 @@ class Whole:
         kind = self._kind
         told = rows.assign(is_good=kind.is_good(rows), ended=kind.ended(rows))
         told["whom"] = told[kind.whom].where(~told["is_good"], "")
-        by = ["point", *kind.words, "is_good", "whom"]
+        by = ["point", "run", *kind.words, "is_good", "whom"]
         ends = told.groupby(by, sort=False).size().rename("count").reset_index()
         self.ends = pd.concat([self.ends, ends]).groupby(by, sort=False)["count"].sum().reset_index()
         good = told[told["is_good"]]

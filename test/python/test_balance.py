@@ -3,12 +3,13 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Every MQTT message is accounted for: the balance against what the programs themselves sent and received."""
 
+import json
 import re
 
 import iotledger as il
 import pandas
 import pytest
-from iotledger import cli
+from iotledger import cli, failures, merge
 
 from random_scenarios import balance, trial
 
@@ -319,3 +320,28 @@ def test_reconnects_have_a_row_for_each_role():
     assert (means["reconnect.publisher.clients"], means["reconnect.subscriber.clients"]) == (2, 1)
     # The reset takes one way to them; TCP's handshake and CONNECT take two round trips.
     assert means["reconnect.publisher.wait"] - means["reconnect.subscriber.wait"] == pytest.approx(0.5, abs=0.01)
+
+
+def test_a_kept_run_without_a_balance_hides_no_loss(tmp_path):
+    (tmp_path / "parts.py").write_text(PARTS)
+    (tmp_path / "plant.yaml").write_text(
+        FULL_QUEUE.replace("faults: [", "faults: [{ type: crash, node: publisher1, at: 5s }, ")
+        + "traffic: { duration: 10s, publishers: { count: 1, interval: 1s } }")
+    out = tmp_path / "out"
+    whole = il.sweep(tmp_path / "plant.yaml", repetitions=2, jobs=1, out=out)
+    failed = whole.balance.dropna(subset="cause").groupby(["run", "group"])["count"].sum()
+    older = out / "0001/run1"
+    facts = json.loads((older / "manifest.json").read_text())
+    for name in ("balance.csv", "deliveries.csv", "load.csv"):
+        del facts["files"][name]
+        (older / name).unlink()
+        (out / name).unlink()
+    (older / "manifest.json").write_text(json.dumps(facts))
+
+    with pytest.warns(UserWarning, match="1 of 2 runs has no message balance"):
+        tables = merge.rebuild(out)
+
+    assert set(tables.balance["run"]) == set(tables.deliveries["run"]) == set(tables.load["run"]) == {2}
+    told = pandas.DataFrame(failures.rows_of(tables, 100)).astype({3: int}).groupby(0)[3].sum()
+    assert told.to_dict() == {"messages": failed[1, "publisher"], "messages of publisher": failed[2, "publisher"],
+                              "messages of sensor": failed[2, "sensor"]}
