@@ -9,6 +9,7 @@ cause: it was lost, or it is still in flight at the end and an outage blocks its
 
 from __future__ import annotations
 
+import math
 from typing import Iterator
 
 import pandas as pd
@@ -26,7 +27,7 @@ NOTE = "The loss also counts messages that are in flight at the end because an o
 
 
 def loss_of(rows: pd.DataFrame) -> float:
-    """The share of one group's messages that failed; 1 if none has arrived.
+    """The share of one group's messages that failed; NaN if none has arrived or failed.
 
     Messages that nobody subscribes to count only if there are no others; the broker is their destination then.
     """
@@ -34,11 +35,11 @@ def loss_of(rows: pd.DataFrame) -> float:
     rows = wanted if len(wanted) else rows
     arrived = rows.loc[rows["outcome"].isin((OK, NO_SUBSCRIBER)), "count"].sum()
     failed = rows.loc[rows["cause"] != "", "count"].sum()
-    return float(failed / (arrived + failed)) if arrived else 1.0
+    return float(failed / (arrived + failed)) if arrived + failed else math.nan
 
 
 def losses(tables: Tables) -> dict[str, float]:
-    """The loss of each group of publishers in a run."""
+    """The loss of each group of publishers in a run, as `loss_of` has it."""
     return {str(group): loss_of(rows) for group, rows in tables.balance.groupby("group")}
 
 
@@ -78,7 +79,7 @@ def _table(tables: Tables) -> Table:
     for (point, group), rows in tables.balance.groupby(["point", "group"]):
         counts = rows.groupby("outcome")["count"].sum()
         cells.append([*tables.values[point], group, *(f"{counts.get(outcome, 0):,}" for outcome in HEADS),
-                      percent(loss_of(rows))])
+                      "–" if math.isnan(loss := loss_of(rows)) else percent(loss)])
     return Table([*tables.names, "group", *HEADS.values(), "loss"], cells, len(tables.keys) + 1)
 
 

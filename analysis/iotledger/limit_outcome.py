@@ -27,6 +27,7 @@ GROWING = 0.01  # [s/s] by which latency rises if a queue gets 1 % more than it 
 PERCENTILES = (0.1, 0.5, 0.9)  # in which that is looked for: a queue may hold up all operations, or only some
 SENT = 0.97  # of the rate that was asked for: clients that send less do not keep up
 ERRORS = 4  # standard errors of the first quarter's mean, by which a rise has to exceed chance
+OVERDUE = 1.0  # [s] in flight, before which a flow of which nothing has arrived is not held against a trial
 FEWEST = 40  # operations that show a trend
 
 
@@ -105,6 +106,14 @@ class Outcome:
             self.main = [flow for flow in self.flows if flow.name not in PREPARING and not flow.name.endswith(ACKS)]
         else:
             self.main = self.flows
+        self.main = [flow for flow in self.main if not self._has_just_begun(flow)] or self.main
+
+    def _has_just_begun(self, flow: Flow) -> bool:
+        """Whether all its messages are in flight at the end, and none of them is overdue."""
+        if not is_pending(flow.rows).all():
+            return False
+        end = np.nanmax([self.tables.resources["time_s"].max(), *(own.end for own in self.flows)])
+        return bool(end - flow.rows["begin"].min() <= OVERDUE)
 
     def _flows(self) -> Iterator[Flow]:
         for table, kind in KINDS.items():
@@ -126,15 +135,18 @@ class Outcome:
     def losses(self, flows: list[Flow], subject: str) -> list[float]:
         """The share that failed of each flow. Of MQTT messages it is the message balance's.
 
+        A group for which that has no figure counts as lost if its messages are overdue, or if nothing else is known.
+
         @param subject of a clause, in lower case; empty: also of the messages of all other groups but attackers
         """
-        groups = balance.losses(self.tables)
-        found = {group: loss for group, loss in groups.items()
-                 if (group.lower() == subject if subject else group != "attacker")}
+        every = balance.losses(self.tables)
+        groups = {group: loss for group, loss in every.items() if not math.isnan(loss)}
+        asked = [group for group in every if (group.lower() == subject if subject else group != "attacker")]
+        found = {group: groups[group] for group in asked if group in groups}
         for flow in flows:
             group = {"telemetry": "publisher", "deliveries": flow.name, "publishes": flow.name}.get(flow.table, "")
             found[group or f"{flow.table}.{flow.name}"] = groups.get(group, float((~flow.rows["good"]).mean()))
-        return list(found.values())
+        return list(found.values()) or [1.0 for _ in asked]
 
     @cached_property
     def uses(self) -> list[load.Use]:

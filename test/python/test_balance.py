@@ -9,7 +9,10 @@ import re
 import iotledger as il
 import pandas
 import pytest
-from iotledger import cli, failures, merge
+from iotledger import cli, failures, limit_condition, merge
+from iotledger.balance import show
+from iotledger.limit_outcome import Outcome
+from iotledger.tables import Tables
 
 from random_scenarios import balance, trial
 
@@ -345,3 +348,38 @@ def test_a_kept_run_without_a_balance_hides_no_loss(tmp_path):
     told = pandas.DataFrame(failures.rows_of(tables, 100)).astype({3: int}).groupby(0)[3].sum()
     assert told.to_dict() == {"messages": failed[1, "publisher"], "messages of publisher": failed[2, "publisher"],
                               "messages of sensor": failed[2, "sensor"]}
+
+
+def alarm_at(time, size=0):
+    async def alarm(node):
+        await node.sleep(time - node.now)
+        await node.publish("t", size=size)
+        await node.sleep(60)
+    return alarm
+
+
+def holds(result, condition):
+    clauses = limit_condition.parse(condition)
+    outcome = Outcome(Tables(result.folder))
+    return all(own.holds(limit_condition.measure(own, outcome, clauses)) for own in clauses)
+
+
+@pytest.mark.parametrize("others, sections", [
+    ({"sensor": sensor_of(0)}, {}), ({}, {"traffic": {"duration": "5s", "publishers": {"count": 1, "interval": "1s"}}})])
+def test_a_group_whose_only_message_has_just_left_has_no_loss_figure(others, sections):
+    result = il.run(plant("10s", **sections), devices={"alarm": alarm_at(9.99), "reader": reader_of(0), **others})
+
+    waiting = counts(result, "group", "outcome", "cause")["alarm", "in-flight", ""]
+    assert "balance.alarm.loss" not in set(result.summary["quantity"])
+    assert next(show(Tables(result.folder), None)).tables[0].rows[0] == ["alarm", "0", "0", str(waiting), "0", "–"]
+    assert holds(result, "loss < 1%") and holds(result, "p95 latency < 1s") and not holds(result, "alarm loss < 1%")
+
+
+@pytest.mark.parametrize("others", [{}, {"sensor": sensor_of(0, topic="u"), "other": reader_of(0, "u")}])
+def test_a_search_does_not_accept_a_group_whose_messages_are_all_overdue(others):
+    scenario = plant("10s")
+    scenario["network"]["link"]["rate"] = "100kbps"
+    result = il.run(scenario, devices={"alarm": alarm_at(2, 200_000), "reader": reader_of(0), **others})
+
+    assert counts(result, "group", "outcome", "cause")["alarm", "in-flight", ""] == 1
+    assert not holds(result, "loss < 1%")
