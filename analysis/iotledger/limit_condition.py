@@ -75,11 +75,7 @@ class Demand(NamedTuple):
     loss: float  # share that it allows; 0 if it names none
     tail: float  # the smallest share of operations that decides a clause, as 0.001 of p99.9; 0: a single one
     is_steady: bool  # no quantity adds up over a run, as energy and memory may
-
-    @property
-    def samples(self) -> float:
-        """How many operations a trial needs."""
-        return round(BEYOND / min(self.tail or EXTREME_TAIL, WIDEST_TAIL))
+    samples: float  # how many operations a trial needs
 
     def fatal_growth(self, length: float) -> float:
         """How fast a queue has to grow to break the condition within some time [s/s]. @param length [s]; 0: never"""
@@ -90,8 +86,9 @@ def demand(clauses: Sequence[Clause]) -> Demand:
     """Of all clauses together."""
     latencies = [own.bound for own in clauses if own.quantity == "latency" and own.is_upper]
     losses = [_tail(own) for own in clauses if (own.quantity, own.is_upper) in (("loss", True), ("success", False))]
-    return Demand(min(latencies, default=0.0), min(losses, default=0.0), min(map(_tail, clauses)),
-                  all(own.quantity in QUANTITIES and own.quantity != "memory" for own in clauses))
+    return Demand(min(latencies, default=0.0), min(filter(None, losses), default=0.0), min(map(_tail, clauses)),
+                  all(own.quantity in QUANTITIES and own.quantity != "memory" for own in clauses),
+                  max(round(BEYOND / min(_tail(own) or EXTREME_TAIL, WIDEST_TAIL)) for own in clauses))
 
 
 def _tail(clause: Clause) -> float:

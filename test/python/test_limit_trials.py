@@ -235,3 +235,12 @@ def test_a_full_run_meets_the_condition_at_nine_tenths_of_the_limit_and_breaks_i
             round(factor * limit.value) if key == "count" else f"{limit.value / factor:.6f}s")
         latency = il.run(scenario).telemetry["latency_s"].fillna(1e9).quantile(share)
         assert (latency < bound) == (factor < 1), f"{scenario}\n{limit.tries.to_string()}"
+
+
+@pytest.mark.parametrize("further", ["max latency < 1s", "loss = 0", "p95 latency < 1s"])
+@pytest.mark.parametrize("condition", ["loss < 0.01%", "p99.99 latency < 1s"])
+def test_a_further_clause_asks_no_less_of_a_trial(condition, further):
+    alone, both = (limit_condition.demand(limit_condition.parse(own)) for own in (condition, f"{condition} and {further}"))
+
+    assert alone.samples == both.samples == 20 / 0.0001
+    assert both.fatal_growth(3600) <= alone.fatal_growth(3600)
