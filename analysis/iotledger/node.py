@@ -79,7 +79,7 @@ class Node(Participant):
             time = seconds(timeout)
             self._run.after(time, lambda: future._finish(Ack("timeout", time)))
         if self._publish(topic, payload, size_of(size) if size else 0, qos, retain, future):
-            self._count_instant()
+            self._count_instant(not self.is_connected)
         return future
 
     def subscribe(self, topic: str, qos: int | None = None) -> Future[bool]:
@@ -113,8 +113,8 @@ class Node(Participant):
                 return future
         if len(self._receivers).bit_count() == 1:  # only at powers of two, so that many do not take quadratic time
             self._receivers = [other for other in self._receivers if not other.done]
-        if self._receivers or time is not None and time < 1e-9:
-            self._count_instant()
+        if (is_step := time is not None and time < 1e-9) or self._receivers:
+            self._count_instant(is_step)
         self._receivers.append(future)
         if time is not None:
             self._run.after(time, future._finish)
@@ -123,7 +123,7 @@ class Node(Participant):
     def connected(self) -> Future[None]:
         """Waits until the device has a connection to its broker; not at all if it has one."""
         future = self._connection or Future()
-        self._count_instant()
+        self._count_instant(self.is_connected)
         if self.is_connected:
             future._finish()
         else:
@@ -181,7 +181,7 @@ class Node(Participant):
 
     def _verify(self, owner: str, data: bytes | None, size: int) -> Future[Verdict]:
         future: Future[Verdict] = Future()
-        self._count_instant()
+        self._count_instant(True)
         self._device.verify(_text(owner, "owner"), data, size, lambda *values: future._finish(make_verdict(*values)))
         return future
 

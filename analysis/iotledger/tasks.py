@@ -19,6 +19,7 @@ if TYPE_CHECKING:
 
 T = TypeVar("T")
 MOST_AT_ONCE = 100_000  # steps of one participant in which no simulated time passes; more are an endless loop
+MOST_CALLS_AT_ONCE = 5_000_000  # the same of any calls, of which a finite program may make many; each may take memory
 MOST_AFTER_FAILURE = 1_000  # the same once the run has failed; `finally` blocks take a few
 _cached_seconds = lru_cache(maxsize=1024, typed=True)(seconds)  # a hit runs no Python
 
@@ -153,7 +154,7 @@ class Participant:
         self._processor = processor
         self._tasks: dict[Task[Any], None] = {}  # in the order of their starts
         self._is_stopping = False
-        self._instant = (-1.0, 0)  # a time, and how many steps took none then
+        self._instant = (-1.0, 0, 0)  # a time, the calls at it, and how many of these were steps
 
     @property
     def now(self) -> float:
@@ -171,7 +172,7 @@ class Participant:
         """Lets simulated time pass: `await node.sleep("10s")`. A number means seconds."""
         future: Future[None] = Future()
         if self._sleep(duration, self, future):
-            self._count_instant()
+            self._count_instant(_cached_seconds(duration) < 1e-9)
         return future
 
     def compute(self, work: Duration) -> Future[None]:
@@ -183,7 +184,7 @@ class Participant:
             raise RuntimeError(f"a {self._kind} has no machine to compute on")
         future: Future[None] = Future()
         time = seconds(work)
-        self._count_instant()
+        self._count_instant(time < 1e-9)
         self._processor.compute(time, future._finish)
         return future
 
@@ -193,7 +194,7 @@ class Participant:
         if self._is_stopping:
             task.cancel()
         else:
-            self._count_instant()
+            self._count_instant(True)
             self._run.after(0, task._step)
         return task
 
@@ -241,16 +242,20 @@ class Participant:
         if mistakes.is_discarding(frame):
             self._fail(mistakes.missing_await(frame, "world.sleep" if self._kind == "fault schedule" else "node.sleep"))
 
-    def _count_instant(self) -> None:
-        """Counts a step that takes no simulated time. @throws RuntimeError if there are too many"""
+    def _count_instant(self, is_step: bool = False) -> None:
+        """Counts a call at the present simulated time. @throws RuntimeError if there are too many
+
+        @param is_step whether it may end at once, so that a loop that awaits it lets no time pass
+        """
         now = self._run.now()
-        time, count = self._instant
-        count = count + 1 if time == now else 1
-        self._instant = (now, count)
-        if count > MOST_AFTER_FAILURE and self._run.error() is not None:
+        time, calls, steps = self._instant
+        calls, steps = (calls + 1, steps + is_step) if time == now else (1, int(is_step))
+        self._instant = (now, calls, steps)
+        if calls > MOST_AFTER_FAILURE and self._run.error() is not None:
             raise GeneratorExit  # which `except Exception` does not catch
-        if count > MOST_AT_ONCE:
-            text = (f"expected simulated time to pass, got {MOST_AT_ONCE:,} steps in a row that take none; "
+        if steps > MOST_AT_ONCE or calls > MOST_CALLS_AT_ONCE:
+            many = f"{MOST_AT_ONCE:,} steps" if steps > MOST_AT_ONCE else f"{MOST_CALLS_AT_ONCE:,} calls"
+            text = (f"expected simulated time to pass, got {many} in a row that take none; "
                     "a loop has to await something that takes time, such as 'await node.sleep(1)'")
             self._fail(mistakes.raised_in(sys._getframe(1), RuntimeError(text)))  # even if the loop catches it
             raise RuntimeError(text)

@@ -10,6 +10,7 @@ from time import sleep
 
 import iotledger as il
 import pytest
+from iotledger import tasks
 from test_own_code import SMALL, command
 
 HEAD = """\
@@ -60,7 +61,8 @@ TIME = "time.sleep lets no simulated time pass: write 'await node.sleep(…)'"
     ("while True:\n  try: time.sleep(500)  # here\n  except Exception: pass", TIME),
 ])
 @pytest.mark.filterwarnings("ignore:coroutine .* was never awaited")
-def test_a_mistake_of_a_device(body, words):
+def test_a_mistake_of_a_device(body, words, monkeypatch):
+    monkeypatch.setattr(tasks, "MOST_CALLS_AT_ONCE", 5_000)
     part, line = load(f"async def part(node):\n {body}")
 
     with pytest.raises(Exception) as raised:
@@ -122,6 +124,22 @@ def test_what_only_looks_like_a_mistake_runs():
                         on={"MqttBroker.Connected": lambda _: time.sleep(0.001)})
 
     assert list(result.devices["at"]) == [pytest.approx(10, abs=0.1)] and len(result.publishes) == 2000
+
+
+def test_a_program_may_record_many_rows_at_one_time():
+    part, _ = load("async def part(node):\n for i in range(100_500): node.record(v=i)")
+
+    assert len(il.run(SMALL, devices={"meter": part}).devices) == 100_500
+
+
+@pytest.mark.parametrize("call", ["node.log('a')", "node.compute('1us')", "node.publish('a')", "node.subscribe('a')",
+                                  "kept.append(node.sleep(1))", "node.receive()", "node.lost()"])
+def test_calls_that_wait_for_nothing_have_not_the_limit_of_steps(call, monkeypatch):
+    monkeypatch.setattr(tasks, "MOST_AT_ONCE", 100)
+    part, _ = load("async def part(node):\n kept = []\n await node.connected()\n"
+                   f" for _ in range(1200): {call}\n node.record(done=1)")
+
+    assert list(il.run({**SMALL, "devices": {"duration": "5s"}}, devices={"meter": part}).devices["done"]) == [1]
 
 
 @pytest.mark.parametrize("call, words", [("node.sleep('5s')", AWAIT), ("sleep(500)", TIME)])
