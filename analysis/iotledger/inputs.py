@@ -170,7 +170,7 @@ class Inputs:
 
     def _read_code(self, mention: Mention) -> Input | None:
         module, _, attribute = mention.value.rpartition(":")
-        found = None if module in ("", "python", "__main__") else modules.locate(mention.value, modules.search_path())
+        found = None if module in ("", "python", "__main__") else modules.locate(mention.value)
         if not found:
             return None
         part = self._roots.setdefault(str(found.root), f"{FOLDER}/code{len(self._roots) + 1 if self._roots else ''}")

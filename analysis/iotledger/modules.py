@@ -37,7 +37,12 @@ def search_path() -> tuple[str, ...]:
 
 
 def locate(reference: str, folders: Sequence[str] | None = None) -> Module | None:
-    """The file of MODULE:NAME, if it is one of the user's. @param folders in place of `sys.path`"""
+    """The file of MODULE:NAME, if it is one of the user's.
+
+    @param folders to look in; by default `sys.path` and then the current one, which so goes before installed modules
+    """
+    if folders is None:
+        return locate(reference, sys.path) or locate(reference, [os.getcwd()])
     name = reference.rpartition(":")[0]
     path = Path(name)
     if not name.endswith(".py"):

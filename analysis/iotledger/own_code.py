@@ -70,14 +70,17 @@ class OwnCode:
         self._objects = objects
         self._files = {use.name: locate(use.name) for use in uses if use.name and use.name not in objects}
         self._roots = list(dict.fromkeys(str(found.root) for found in self._files.values() if found))
+        # The current folder does not come first in `sys.path` merely because a named module was found there.
+        self._first = list(dict.fromkeys(str(found.root) for name, found in self._files.items()
+                                         if found and (found.root != Path.cwd() or locate(name, sys.path))))
+        self._tops = {found.module.partition(".")[0]: [str(found.root)] for found in self._files.values() if found}
         self._modules: dict[str, ModuleType] = {}
         self._names: list[str] = []  # of the modules that are ours, or are to be
         self._used: list[Any] = []  # of the objects
         roots = tuple(os.path.join(root, "") for root in self._roots)
-        tops = {found.module.partition(".")[0] for found in self._files.values() if found}
         for name, module in list(sys.modules.items()) if roots else ():
             path = vars(module).get("__file__") if isinstance(module, ModuleType) else None
-            if name != "__main__" and (name.partition(".")[0] in tops or path and path.startswith(roots)
+            if name != "__main__" and (name.partition(".")[0] in self._tops or path and path.startswith(roots)
                                        and is_users(path)):
                 self._names.append(name)
 
@@ -85,7 +88,8 @@ class OwnCode:
     def active(self) -> Iterator[None]:
         """Has `import` find the user's modules as this run has read them, and then no more.
 
-        The current folder is searched only here, and last: a file in it must not replace a module of a library.
+        The current folder is searched only here, and last: a file in it must not replace a module of a library,
+        unless the scenario names it.
         """
         with _ACTIVE:
             current = os.getcwd()
@@ -98,13 +102,13 @@ class OwnCode:
     def _activate(self) -> Iterator[None]:
         others = {name: sys.modules.pop(name) for name in self._names if name in sys.modules}
         sys.modules.update(self._modules)
-        sys.path[:0] = self._roots
+        sys.path[:0] = self._first
         sys.meta_path.insert(sys.meta_path.index(PathFinder), self)
         try:
             yield
         finally:
             sys.meta_path.remove(self)
-            for root in self._roots:
+            for root in self._first:
                 with contextlib.suppress(ValueError):
                     sys.path.remove(root)
             self._modules = {name: sys.modules.pop(name) for name in self._names if name in sys.modules}
@@ -112,7 +116,7 @@ class OwnCode:
 
     def find_spec(self, name: str, path: Sequence[str] | None, target: ModuleType | None = None) -> ModuleSpec | None:
         """Called by `import`."""
-        spec = PathFinder.find_spec(name, path, target)
+        spec = PathFinder.find_spec(name, self._tops.get(name, path), target)
         if spec and spec.origin and is_users(spec.origin):
             loader = spec.loader = _Loader(name, spec.origin)
             loader.sources = self.sources

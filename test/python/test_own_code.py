@@ -372,3 +372,19 @@ def test_memory_is_flat_over_a_thousand_runs(folder):
     early, late = map(int, said.split())
 
     assert not complaint and late - early < 2_000_000  # 2 kB a run; each takes a hundred times as much
+
+
+def test_a_named_module_in_the_current_folder_goes_before_an_installed_one_and_no_other_does(tmp_path):
+    (tmp_path / "test.py").write_text("import colorsys, helpers\n"
+                                         "async def meter(node): node.record(reading=helpers.READING)\n")
+    (tmp_path / "helpers.py").write_text("READING = 7\n")
+    for stray in ("platform", "colorsys"):
+        (tmp_path / f"{stray}.py").write_text("raise SystemExit(9)\n")
+    (tmp_path / "other").mkdir()
+    (tmp_path / "other/plant.yaml").write_text(SCENARIO.replace("plant:", "test:"))
+
+    _, complaint, code = command("run", "other/plant.yaml", "--out", "out", cwd=tmp_path)
+
+    assert code == 0, complaint
+    assert list(il.Result(tmp_path / "out").devices["reading"]) == [7, 7]
+    assert {path.name for path in tmp_path.glob("out/inputs/code/*")} == {"test.py", "helpers.py"}
