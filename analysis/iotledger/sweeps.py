@@ -226,16 +226,17 @@ def begin(plan: Plan, replace: bool) -> list[Task]:
     _withdraw_merged(plan.out)
     plan.inputs.remove_older(plan.out)
     merge.write_text(plan.out / "scenario.yaml", plan.scenario_yaml)
-    return prepare(plan, changed)
+    return prepare(plan, changed, replace)
 
 
-def prepare(plan: Plan, changed: folders.Pairs | None = None) -> list[Task]:
+def prepare(plan: Plan, changed: folders.Pairs | None = None, replace: bool = True) -> list[Task]:
     """Writes the scenarios of a plan's points and the files that they name, and removes the runs of others.
 
     @param changed defaults that are others than when the sweep began, there and here
+    @param replace whether runs beyond the plan's repetitions go, too
     @return the runs that are not there yet, or that another build made and that are not to be kept
     """
-    planned = {point.folder: plan.repetitions for point in plan.points}
+    planned = {point.folder: plan.repetitions if replace else sys.maxsize for point in plan.points}
     plan.inputs.write(plan.out)
     for point in plan.points:
         folder = plan.out / point.folder

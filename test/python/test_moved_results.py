@@ -152,6 +152,15 @@ def test_the_scenario_of_a_result_without_axes_has_its_repetitions(tmp_path):
     assert begin(scenario.set("sweep.repetitions", 3), tmp_path) == [(1, 3)]
 
 
+def test_fewer_repetitions_remove_no_finished_run_unless_it_may_go(tmp_path):
+    il.sweep(OTHER, repetitions=3, jobs=1, out=tmp_path)
+
+    assert set(il.sweep(OTHER, out=tmp_path).operations["run"]) == {1}
+    assert begin({**OTHER, "sweep": {"repetitions": 3}}, tmp_path) == []
+    assert begin(OTHER, tmp_path, replace=True) == []
+    assert [path.name for path in tmp_path.glob("0001/run*")] == ["run1"]
+
+
 @pytest.mark.parametrize("name, points", [("late.py", [1, 2]), ("plant.py", [1, 2]), ("board.yaml", [1, 2]),
                                           ("times.txt", [1, 2]), ("b/radio.yaml", [2])])
 @pytest.mark.parametrize("keep", [False, True])
