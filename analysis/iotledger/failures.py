@@ -141,7 +141,7 @@ def rows_of(tables: Tables, most: int) -> list[list[str]]:
         bad = ends[~ends["is_good"]]
         if name == "operations":
             bad = bad[~bad["outcome"].isin(ATTACKED)]
-        elif name in ("telemetry", "publishes"):  # the balance lacks runs of earlier releases, and a real broker's groups
+        elif name in ("telemetry", "publishes"):  # not in the balance of an earlier release, or with a real broker
             keys = ["point", "run", *(["group"] if name == "publishes" else [])]
             bad = bad[~pd.MultiIndex.from_frame(bad[keys]).isin(list(tables.balance[keys].itertuples(index=False)))]
         what = bad["operation"] if name == "operations" else pd.Series(told.nouns, bad.index)

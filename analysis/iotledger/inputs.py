@@ -129,8 +129,9 @@ class Inputs:
     def check_place(self, folder: Path) -> None:
         """Refuses a folder where somebody's own files are in the place of copies. @throws FileExistsError"""
         for root, part in self._roots.items():
-            if any((folder / part).rglob("*.py")) and part not in _parts_in(folder) and not (folder / part).samefile(root):
-                raise FileExistsError(errno.EEXIST, "this folder is not a result's", str(folder / part))
+            place = folder / part
+            if any(place.rglob("*.py")) and part not in _parts_in(folder) and not place.samefile(root):
+                raise FileExistsError(errno.EEXIST, "this folder is not a result's", str(place))
 
     def would_replace_recording(self, folder: Path) -> bool:
         """Whether `write` would replace another recording, which nobody can make again."""

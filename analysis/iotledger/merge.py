@@ -137,16 +137,16 @@ def points_of(facts: Mapping[str, Any], scenario_yaml: str) -> list[Point]:
 
 
 def merge_tables(out: Path, runs: Sequence[tuple[Point, Path]]) -> None:
-    """Joins each kind of table that all runs have, or some if it is a later one, with the point and its values in front."""
+    """Joins each kind of table that all runs have (of LATER_TABLES: any), with the point and its values in front."""
     swept = cells(list({point.number: point for point, _ in runs}.values()))
     for name in TABLES:
         parts = [(point, folder / name) for point, folder in runs if (folder / name).is_file()]
         if len(parts) < (1 if name in LATER_TABLES else len(runs)):
             continue
         if name == "balance.csv" and (lacking := len(runs) - len(parts)):
-            warnings.warn(f"{out}: {lacking} of {len(runs)} runs {'has' if lacking == 1 else 'have'} no message balance, "
-                          "as is so with runs kept from an earlier release; the balance and the deliveries are those of "
-                          "the others", stacklevel=2)
+            warnings.warn(f"{out}: {lacking} of {len(runs)} runs {'has' if lacking == 1 else 'have'} no message "
+                          "balance, as is so with runs kept from an earlier release; the balance and the deliveries "
+                          "are those of the others", stacklevel=2)
         temporary = out / f"{name}.part"
         with open(temporary, "wb") as target:
             _join(target, parts, swept)

@@ -365,7 +365,8 @@ def holds(result, condition):
 
 
 @pytest.mark.parametrize("others, sections", [
-    ({"sensor": sensor_of(0)}, {}), ({}, {"traffic": {"duration": "5s", "publishers": {"count": 1, "interval": "1s"}}})])
+    ({"sensor": sensor_of(0)}, {}),
+    ({}, {"traffic": {"duration": "5s", "publishers": {"count": 1, "interval": "1s"}}})])
 def test_a_group_whose_only_message_has_just_left_has_no_loss_figure(others, sections):
     result = il.run(plant("10s", **sections), devices={"alarm": alarm_at(9.99), "reader": reader_of(0), **others})
 

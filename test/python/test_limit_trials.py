@@ -240,7 +240,8 @@ def test_a_full_run_meets_the_condition_at_nine_tenths_of_the_limit_and_breaks_i
 @pytest.mark.parametrize("further", ["max latency < 1s", "loss = 0", "p95 latency < 1s"])
 @pytest.mark.parametrize("condition", ["loss < 0.01%", "p99.99 latency < 1s"])
 def test_a_further_clause_asks_no_less_of_a_trial(condition, further):
-    alone, both = (limit_condition.demand(limit_condition.parse(own)) for own in (condition, f"{condition} and {further}"))
+    alone, both = (limit_condition.demand(limit_condition.parse(own))
+                   for own in (condition, f"{condition} and {further}"))
 
     assert alone.samples == both.samples == 20 / 0.0001
     assert both.fatal_growth(3600) <= alone.fatal_growth(3600)

@@ -238,7 +238,8 @@ def test_a_results_scenario_finds_data_beside_the_original_code_while_the_copies
     write(tmp_path, {"plant.py": READS, "data.csv": "7", "scenario.yaml": meters("plant")})
     out = il.sweep(tmp_path / "scenario.yaml", out=tmp_path / "out").folder
 
-    assert [il.run(path).devices["reading"][0] for path in (out / "scenario.yaml", out / "0001/scenario.yaml")] == [7, 7]
+    for path in (out / "scenario.yaml", out / "0001/scenario.yaml"):
+        assert list(il.run(path).devices["reading"]) == [7]
     assert begin(out / "scenario.yaml", out) == []
     write(out, {"inputs/code/data.csv": "8"})
     assert list(il.run(out / "scenario.yaml").devices["reading"]) == [8]

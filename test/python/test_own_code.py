@@ -376,7 +376,7 @@ def test_memory_is_flat_over_a_thousand_runs(folder):
 
 def test_a_named_module_in_the_current_folder_goes_before_an_installed_one_and_no_other_does(tmp_path):
     (tmp_path / "test.py").write_text("import colorsys, helpers\n"
-                                         "async def meter(node): node.record(reading=helpers.READING)\n")
+                                      "async def meter(node): node.record(reading=helpers.READING)\n")
     (tmp_path / "helpers.py").write_text("READING = 7\n")
     for stray in ("platform", "colorsys"):
         (tmp_path / f"{stray}.py").write_text("raise SystemExit(9)\n")
