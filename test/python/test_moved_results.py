@@ -24,6 +24,7 @@ FILES = {
 include: base.yaml
 crypto: { profile: board.yaml }
 mqtt: { profile: "größe 📡/broker.yaml" }
+hosts: { broker: { speed: 1 } }
 traffic: { duration: 5s, publishers: { count: 1, times: times.txt, topic: /etc/hostname } }
 devices: { duration: 5s, meter: { program: "plant:meter" }, probe: { program: "lib.probe:probe" } }
 sweep: { network.link.profile: [a/radio.yaml, b/radio.yaml] }
