@@ -14,7 +14,7 @@ from typing import Iterator
 
 import pandas as pd
 
-from .measures import IN_FLIGHT, OK
+from .measures import IN_FLIGHT, OK, is_pending
 from .quantities import Quantity
 from .report_page import Card, Section, Table, sentence
 from .tables import Tables
@@ -22,6 +22,7 @@ from .text import percent, print_table
 
 LOST, NO_SUBSCRIBER = "lost", "no-subscriber"
 HEADS = {OK: "delivered", LOST: "lost", IN_FLIGHT: "in flight", NO_SUBSCRIBER: "no subscriber"}  # of the outcomes
+MANY = 0.01  # share of a group's messages in flight at the end, above which a sentence points them out
 TITLE = "message balance: what became of the MQTT messages of each group of publishers, once for each subscriber"
 NOTE = "The loss also counts messages that are in flight at the end because an outage blocks their way."
 
@@ -67,10 +68,25 @@ def quantities(tables: Tables) -> Iterator[Quantity]:
 
 
 def cards(tables: Tables) -> Iterator[Card]:
-    """How many messages were lost, if any were and the cards of telemetry do not say the same."""
+    """How many messages were lost, if any were and the cards of telemetry do not say the same; and how many wait."""
     rows = tables.balance[tables.balance["outcome"] == LOST]
     if len(rows) and not ("telemetry" in tables and (rows["group"] == "publisher").all() and not tables.has_devices):
         yield Card("lost messages", f"{rows['count'].sum():,}", True)
+    if waiting := tables.balance.loc[is_pending(tables.balance), "count"].sum():
+        yield Card("messages still in flight", f"{waiting:,}", waiting > MANY * tables.balance["count"].sum())
+
+
+def _in_flight(tables: Tables) -> Iterator[str]:
+    """A sentence for each group of which many messages have neither arrived nor failed at some point."""
+    for group, rows in tables.balance.groupby("group"):
+        counts = rows.assign(waiting=rows["count"].where(is_pending(rows), 0)).groupby("point")[["waiting", "count"]].sum()
+        shares = counts["waiting"] / counts["count"]
+        if shares.max() > MANY:
+            point = shares.idxmax()
+            place = ", ".join(f"{name} {value}" for name, value in zip(tables.names, tables.values[point]))
+            others = f", the worst of {(shares > MANY).sum()} such points" if (shares > MANY).sum() > 1 else ""
+            yield (f"{counts['waiting'][point]:,} of {counts['count'][point]:,} messages of {group} were still in flight "
+                   f"at the end{place and f' ({place}{others})'}. Delivery, latency and loss leave them out.")
 
 
 def _table(tables: Tables) -> Table:
@@ -88,9 +104,11 @@ def print_summary(tables: Tables, _summary: pd.DataFrame) -> None:
     if tables.balance["outcome"].isin((LOST, IN_FLIGHT)).any():
         table = _table(tables)
         print_table(TITLE, table.head, table.rows, texts=("group",))
+        for line in _in_flight(tables):
+            print(line)
 
 
 def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
     """The balance in the report."""
     if len(tables.balance):
-        yield Section("Message balance", f"{sentence(TITLE)} {NOTE}", tables=[_table(tables)])
+        yield Section("Message balance", " ".join([sentence(TITLE), NOTE, *_in_flight(tables)]), tables=[_table(tables)])

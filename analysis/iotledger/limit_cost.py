@@ -24,6 +24,7 @@ NODE = {"packet": (1e-3, 100e3), "message": (100e-6, 10e3)}
 EVENT_SECONDS, PACKET_SECONDS, PACKET_BYTES = 2e-6, 40e-6, 1500
 MESSAGE_BYTES, TRANSACTION_BYTES = 150, 50e3
 MUCH_MEMORY = 1 << 30  # [B]
+APART = 1.5  # the ratio of two loads from which their trials tell a slope
 FIRST_LINE = 5.0  # [s] after which a log gets a line of progress
 
 
@@ -52,9 +53,12 @@ class Cost(NamedTuple):
         return f"about {human_time(float(f'{self.seconds:.1g}'))}{memory}"
 
 
-def expect(scenario: Scenario, load: float, earlier: Sequence[Measured]) -> Cost:
+def expect(scenario: Scenario, load: float, earlier: Sequence[Measured], is_parameter: bool = False) -> Cost:
     """By the scenario's size, or by the nearest earlier trials where they took more: what programs send, and how large
-    messages are, shows only in a run."""
+    messages are, shows only in a run.
+
+    @param is_parameter whether the load is a program's parameter: until two trials tell, the work grows as it does
+    """
     core = scenario.core
     fidelity, nodes = core.get("network.fidelity"), len(core.nodes)
     seconds = points.expected_seconds(core) + nodes * NODE[fidelity][0]
@@ -63,6 +67,8 @@ def expect(scenario: Scenario, load: float, earlier: Sequence[Measured]) -> Cost
         last, *others = sorted(earlier, key=lambda own: abs(math.log(own.load / load)))
         scale = _work(scenario) / _work(last.scenario)
         before = next((own for own in others if own.load < last.load < load), None)
+        if is_parameter and not (before and last.load > APART * before.load):
+            scale = max(scale, load / last.load)
         events, traffic = last.events * scale, last.traffic * scale
         if before:
             events = max(events, _extrapolate(before.load, before.events, last.load, last.events, load))
@@ -80,7 +86,7 @@ def _work(scenario: Scenario) -> float:
 
 def _extrapolate(first: float, at_first: float, second: float, at_second: float, load: float) -> float:
     """On the line through two trials. Trials that are close together tell no slope."""
-    return at_second + (at_second - at_first) * (load - second) / (second - first) if second > 1.5 * first else 0.0
+    return at_second + (at_second - at_first) * (load - second) / (second - first) if second > APART * first else 0.0
 
 
 class TrialProgress:

@@ -13,7 +13,7 @@ from typing import Iterator
 import numpy as np
 import pandas as pd
 
-from . import balance, load, summary
+from . import balance, limit_backlog, load, summary
 from .failures import PREPARING
 from .measures import ATTACKED, KINDS, is_pending
 from .tables import Tables
@@ -177,8 +177,19 @@ class Outcome:
 
     @cached_property
     def growth(self) -> float:
-        """Of the flow whose latency rises fastest."""
-        return max((flow.growth(self._fatal, self._tail) for flow in self.main), default=0.0)
+        """Of the flow whose latency rises fastest, or would if its messages in flight had arrived."""
+        growth = max((flow.growth(self._fatal, self._tail) for flow in self.main), default=0.0)
+        return growth or (self.backlog.growth if self.backlog else 0.0)
+
+    @cached_property
+    def backlog(self) -> limit_backlog.Backlog | None:
+        """The worst of any group of publishers, if one grows or is old."""
+        tables = self.tables
+        groups = [("telemetry", tables.telemetry),
+                  *(("deliveries", rows) for name, rows in tables.deliveries.groupby("group") if name != "attacker")]
+        found = [limit_backlog.of_rows(rows, tables.shares.get(table, 1.0), tables.resources["time_s"].max(), SETTLING,
+                                       self._tail) for table, rows in groups]
+        return max(filter(None, (*found, *limit_backlog.without_subscriber(tables))), default=None)
 
     @property
     def answered(self) -> float:

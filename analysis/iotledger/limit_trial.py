@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import contextlib
+import math
 import warnings
 from dataclasses import dataclass
 from pathlib import Path
@@ -22,6 +23,7 @@ from .tables import Tables
 from .text import human, percent
 
 SATURATED = 0.97  # utilization at which a growing queue needs no longer run to be believed
+WORST = {"latency": math.inf, "loss": 1.0, "success": 0.0, "throughput": 0.0}  # of a flow without operations
 
 
 @dataclass(frozen=True)
@@ -68,10 +70,12 @@ class Runner:
     def __post_init__(self) -> None:
         self._made: dict[tuple[float, str], Trial] = {}
         self._measured: list[limit_cost.Measured] = []  # of the first trial of each value
+        self._valid: set[Clause] = set()  # whose quantities a trial has had
 
     def expect(self, variant: Variant) -> limit_cost.Cost:
         """What a run will cost."""
-        return limit_cost.expect(variant.scenario, self.load(variant.value), self._measured)
+        return limit_cost.expect(variant.scenario, self.load(variant.value), self._measured,
+                                 ".parameters." in self.key.name)
 
     def run(self, variants: Sequence[Variant], doing: str) -> list[Trial]:
         """Runs side by side those that are new. @param doing the announcement, with {} for their values
@@ -115,8 +119,9 @@ class Runner:
     def _judge(self, variant: Variant, plan: sweeps.Plan) -> Trial:
         folder, demand = Path(plan.tasks[0].folder), limit_condition.demand(self.clauses)
         outcome = Outcome(Tables(folder, plan.points), demand.fatal_growth(variant.written), demand.tail)
-        measured = [limit_condition.measure(clause, outcome, self.clauses) for clause in self.clauses]
-        overload = (f"a queue grows by {human(outcome.growth, 's')} each second" if outcome.growth else
+        measured = [self._measure(clause, outcome) for clause in self.clauses]
+        overload = (str(outcome.backlog) if outcome.backlog else
+                    f"a queue grows by {human(outcome.growth, 's')} each second" if outcome.growth else
                     f"the clients send only {percent(outcome.sent)}" if outcome.sent < SENT else "")
         load = self.load(variant.value)
         if all(own.load != load for own in self._measured):
@@ -125,6 +130,18 @@ class Runner:
                 limit_cost.Measured(variant.scenario, load, manifest.load(folder)["eventsExecuted"], traffic))
         return Trial(variant, plan, outcome, measured,
                      [clause for clause, own in zip(self.clauses, measured) if not clause.holds(own)], overload)
+
+    def _measure(self, clause: Clause, outcome: Outcome) -> float:
+        """A value with which a flow does not even begin, as when no client can connect, has the worst result."""
+        try:
+            value = limit_condition.measure(clause, outcome, self.clauses)
+        except ValueError:
+            is_expected = clause in self._valid or ("telemetry" in outcome.tables and not outcome.flows)
+            if is_expected and clause.quantity in WORST:
+                return WORST[clause.quantity]
+            raise
+        self._valid.add(clause)
+        return value
 
 
 def _identify(variant: Variant) -> tuple[float, str]:

@@ -11,7 +11,7 @@ from typing import Iterator
 import pandas as pd
 
 from . import figures, report_figures
-from .measures import IN_FLIGHT, OK
+from .measures import IN_FLIGHT, OK, is_pending
 from .report_page import Card, Section, Table
 from .tables import Tables, by_quantity, points_in
 from .text import human, interval, print_table
@@ -45,8 +45,10 @@ class Subject:
         yield Card(self.bad, f"{bad:,}", bad > 0)
 
     def table(self, tables: Tables, rows: pd.DataFrame, summary: pd.DataFrame) -> Table:
-        """A row for each point: the swept values, how many, the share, and the latency."""
+        """A row for each point: the swept values, how many, the share, the latency, and any messages in flight."""
         found, cells = by_quantity(summary), []
+        waiting = rows.loc[is_pending(rows), "point"].value_counts()
+        share = tables.shares.get("deliveries" if "group" in rows else "telemetry", 1.0)
         for point in points_in(rows):
             ratio, latency = found.get((point, f"{self.name}.{self.ratio}")), found.get((point, f"{self.name}.latency"))
             cells.append([*tables.values[point],
@@ -54,7 +56,10 @@ class Subject:
                           *([interval(latency["mean"], latency["ci95"], "s"),
                              *(human(latency[column], "s") for column in self._latency_head[1:])]
                             if latency else [""] * len(self._latency_head))])
-        return Table([*tables.names, self.noun, self.good, *self._latency_head], cells, len(tables.keys))
+            if len(waiting):
+                cells[-1].append(f"{'about ' * (share < 1)}{waiting.get(point, 0) / share:,.0f}")
+        head = [*tables.names, self.noun, self.good, *self._latency_head, *(["also in flight"] if len(waiting) else [])]
+        return Table(head, cells, len(tables.keys))
 
     def print_table(self, title: str, tables: Tables, rows: pd.DataFrame, summary: pd.DataFrame) -> None:
         """Prints the same."""

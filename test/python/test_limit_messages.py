@@ -1,0 +1,78 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`find` overlooks no MQTT message: neither one that is still in flight, nor one of a small group."""
+
+import iotledger as il
+import pytest
+from iotledger import cli, limit_cost
+
+RATE, LOSS = "network.links[0].rate", "loss < 1%"
+NEEDED = 10 * 8 * (1024 + 70)  # [bit/s] for ten messages of 1 KB in a second, with their headers
+
+
+async def sensor(node, gap=0.1, count=10**6, qos=0):
+    await node.sleep(2)
+    for _ in range(count):
+        node.publish("r", 1, qos=qos, size=1024)
+        await node.sleep(gap)
+
+
+async def reader(node):
+    await node.subscribe("r")
+    while await node.receive():
+        pass
+
+
+def devices(slow="reader1", **parameters):
+    return {"network": {"fidelity": "message", "links": [{"nodes": slow, "rate": "8kbps"}]},
+            "devices": {"duration": "30s", "sensor": {"program": sensor, "parameters": {"gap": 0.1, **parameters}},
+                        **({"reader": {"program": reader}} if slow == "reader1" else {})}}
+
+
+CUT_OFF = {"timeLimit": "30s", "network": {"fidelity": "message", "link": {"rate": "8kbps"}},
+           "traffic": {"duration": "30s", "publishers": {"interval": "100ms", "payload": "1KB"}}}
+
+
+def test_a_link_has_to_carry_what_is_published():
+    limit = il.find(devices(), RATE, LOSS)
+
+    assert limit.value == pytest.approx(NEEDED, rel=0.06) and limit.kind == "link", limit.tries.to_string()
+
+
+@pytest.mark.parametrize("scenario, key, start", [
+    (devices(), RATE, "500bps"), (devices(gap=0.7), RATE, "8kbps"), (devices(gap=0.001, count=100), RATE, "8kbps"),
+    (devices("sensor1", qos=1), RATE, "8kbps"), (devices("sensor1"), RATE, "8kbps"),
+    (CUT_OFF, "network.link.rate", "758bps"), (CUT_OFF, "network.link.rate", "10bps")],
+    ids=["one-arrives", "few-messages", "burst", "no-subscriber", "no-subscriber-qos-0", "time-limit", "no-connection"])
+@pytest.mark.filterwarnings("ignore:.*timeLimit")
+def test_a_value_fails_if_the_run_ends_before_its_messages_arrive(scenario, key, start):
+    assert il.find(scenario, key, LOSS, start=start, tries=1).value is None
+
+
+def test_messages_on_a_long_way_are_no_backlog():
+    scenario = devices()
+    scenario["network"]["links"] = [{"nodes": "reader1", "rate": "1Mbps", "delay": "400ms"}]
+
+    limit = il.find(scenario, RATE, LOSS, tries=1)
+
+    assert limit.confirmed and (limit.result.balance["outcome"] == "in-flight").any()
+
+
+def test_a_programs_work_is_expected_to_grow_with_its_parameter():
+    scenario = il.Scenario.of(devices())
+    earlier = [limit_cost.Measured(scenario, 10.0, 20_000, 0.0), limit_cost.Measured(scenario, 12.0, 24_000, 0.0)]
+
+    assert limit_cost.expect(scenario, 36_000.0, earlier, is_parameter=True).is_high
+
+
+def test_a_run_says_how_many_messages_were_still_in_flight(tmp_path, capsys):
+    (tmp_path / "cut.yaml").write_text(il.Scenario.of(CUT_OFF).to_yaml())
+
+    cli.main(["run", str(tmp_path / "cut.yaml"), "--out", str(tmp_path / "out")])
+
+    outcomes = il.Result(tmp_path / "out").telemetry["outcome"]
+    line = f"{(outcomes == 'in-flight').sum()} of {len(outcomes)} messages of publisher were still in flight at the end"
+    printed = capsys.readouterr().out
+    assert line in printed and line in (tmp_path / "out" / "report.html").read_text()
+    assert "in flight" in printed.partition("message balance")[0]
