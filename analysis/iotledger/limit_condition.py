@@ -156,7 +156,9 @@ def measure(clause: Clause, outcome: Outcome, clauses: Sequence[Clause]) -> floa
         counts_lost = not any(own.quantity in ("loss", "success") for own in clauses)
         values = [_latency(flow, clause.statistic, counts_lost) for flow in flows]
     elif quantity in ("loss", "success"):
-        values = [loss if quantity == "loss" else 1 - loss for loss in outcome.losses(flows, subject)]
+        has_traffic = subject == "publisher" or any(flow.table == "telemetry" for flow in flows)
+        losses = [*outcome.losses(flows, subject), *(outcome.entry_losses if has_traffic else ())]
+        values = [loss if quantity == "loss" else 1 - loss for loss in losses]
     elif quantity == "throughput":
         values = [flow.throughput for flow in flows]
     else:

@@ -71,7 +71,7 @@ def of_traffic(tree: Tree, demand: Demand) -> float:
     if (not received or not demand.is_steady or has_faults(tree) or any(name in tree for name in OTHER_LOADS)
             or any(own["arrivals"] not in ("periodic", "poisson") for own in groups_of(tree, "traffic", "publishers"))):
         return math.inf
-    least = NEGLIGIBLE * demand.tail
+    least = 0.0 if demand.loss else NEGLIGIBLE * demand.tail  # each group has a loss of its own
     periods = [own.period for own in groups
                if own.messages and (own.messages >= least * received or own.payload >= least * payload)]
     if tree["mqtt"].get("persistence") == "true":

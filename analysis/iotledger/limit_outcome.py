@@ -8,14 +8,14 @@ from __future__ import annotations
 import math
 from dataclasses import dataclass
 from functools import cached_property
-from typing import Iterator
+from typing import Iterator, Sequence
 
 import numpy as np
 import pandas as pd
 
 from . import balance, limit_backlog, load, summary
 from .failures import PREPARING
-from .measures import ATTACKED, KINDS, is_pending
+from .measures import ATTACKED, KINDS, OK, is_pending
 from .tables import Tables
 
 GROUPS = {"operations": "operation", "transactions": "round", "publishes": "group",
@@ -95,11 +95,13 @@ def _without_pending(rows: pd.DataFrame) -> pd.DataFrame:
 class Outcome:
     """The tables of one run, as a search reads them."""
 
-    def __init__(self, tables: Tables, fatal: float = math.inf, tail: float = 0.0):
+    def __init__(self, tables: Tables, fatal: float = math.inf, tail: float = 0.0, publishers: Sequence[int] = ()):
         """@param fatal growth of latency [s/s] that counts although it is below GROWING, as this run was shortened
         @param tail share of the slowest operations that the condition leaves out
+        @param publishers how many each entry of `traffic.publishers` has
         """
         self.tables = tables
+        self._publishers = publishers
         self._fatal, self._tail = fatal, tail
         self.flows = list(self._flows())
         if any(flow.name not in PREPARING for flow in self.flows):
@@ -163,6 +165,22 @@ class Outcome:
         return sorted(found.values(), key=lambda use: -use.busy)
 
     @cached_property
+    def _entries(self) -> list[pd.DataFrame]:
+        """The rows of telemetry.csv by entry of `traffic.publishers`, whose nodes are numbered in that order."""
+        rows = self.tables.telemetry
+        if len(self._publishers) < 2 or rows.empty:
+            return [rows]
+        places = np.repeat(np.arange(len(self._publishers)), self._publishers)
+        entries = {f"publisher{number}": place for number, place in enumerate(places, 1)}
+        return [own for _, own in rows.groupby(rows["publisher"].map(entries))]
+
+    @cached_property
+    def entry_losses(self) -> list[float]:
+        """The share that failed of each entry of `traffic.publishers`, if there are several: the balance pools them."""
+        ends = [rows.loc[~is_pending(rows), "outcome"] for rows in self._entries if len(self._publishers) > 1]
+        return [float((own != OK).mean()) for own in ends if len(own)]
+
+    @cached_property
     def summary(self) -> pd.DataFrame:
         """By quantity."""
         return summary.summarise(self.tables).set_index("quantity")
@@ -185,7 +203,7 @@ class Outcome:
     def backlog(self) -> limit_backlog.Backlog | None:
         """The worst of any group of publishers, if one grows or is old."""
         tables = self.tables
-        groups = [("telemetry", tables.telemetry),
+        groups = [*(("telemetry", rows) for rows in self._entries),
                   *(("deliveries", rows) for name, rows in tables.deliveries.groupby("group") if name != "attacker")]
         found = [limit_backlog.of_rows(rows, tables.shares.get(table, 1.0), tables.resources["time_s"].max(), SETTLING,
                                        self._tail) for table, rows in groups]

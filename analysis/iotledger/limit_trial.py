@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Callable, Sequence
 
 from . import limit_condition, limit_cost, limit_length, manifest, sweeps
+from .failures import groups_of
 from .limit_condition import Clause
 from .limit_key import Key
 from .limit_outcome import GROWING, SENT, Outcome
@@ -118,7 +119,8 @@ class Runner:
 
     def _judge(self, variant: Variant, plan: sweeps.Plan) -> Trial:
         folder, demand = Path(plan.tasks[0].folder), limit_condition.demand(self.clauses)
-        outcome = Outcome(Tables(folder, plan.points), demand.fatal_growth(variant.written), demand.tail)
+        publishers = [int(limit_length.number(own["count"])) for own in groups_of(variant.tree, "traffic", "publishers")]
+        outcome = Outcome(Tables(folder, plan.points), demand.fatal_growth(variant.written), demand.tail, publishers)
         measured = [self._measure(clause, outcome) for clause in self.clauses]
         overload = (str(outcome.backlog) if outcome.backlog else
                     f"a queue grows by {human(outcome.growth, 's')} each second" if outcome.growth else

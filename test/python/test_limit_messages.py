@@ -6,6 +6,7 @@
 import iotledger as il
 import pytest
 from iotledger import cli, limit_cost
+from test_limit_trials import site, variants
 
 RATE, LOSS = "network.links[0].rate", "loss < 1%"
 NEEDED = 10 * 8 * (1024 + 70)  # [bit/s] for ten messages of 1 KB in a second, with their headers
@@ -35,7 +36,7 @@ CUT_OFF = {"timeLimit": "30s", "network": {"fidelity": "message", "link": {"rate
 
 
 def test_a_link_has_to_carry_what_is_published():
-    limit = il.find(devices(), RATE, LOSS)
+    limit = il.find(devices(), RATE, LOSS, start="20kbps")
 
     assert limit.value == pytest.approx(NEEDED, rel=0.06) and limit.kind == "link", limit.tries.to_string()
 
@@ -76,3 +77,20 @@ def test_a_run_says_how_many_messages_were_still_in_flight(tmp_path, capsys):
     printed = capsys.readouterr().out
     assert line in printed and line in (tmp_path / "out" / "report.html").read_text()
     assert "in flight" in printed.partition("message balance")[0]
+
+
+ALARMS = {"network.fidelity": "message", "mqtt.maxPacketSize": "1KB", "traffic": {"duration": "20s", "publishers": [
+    {"count": 20, "interval": "1s"}, {"topic": "alarms", "interval": "10s", "payload": "500B"}]}}
+
+
+def test_the_loss_is_that_of_each_group_of_publishers():
+    """The alarms are 0.5 % of all messages, and the broker refuses each whose packet exceeds 1,024 B."""
+    limit = il.find(ALARMS, "traffic.publishers[1].payload", LOSS, start="2KB", tries=1)
+
+    assert limit.value is None and limit.tries["loss"][0] == 1
+
+
+def test_a_trial_waits_for_a_rare_group_if_its_loss_counts():
+    scenario = site({"topic": "alive", "payload": "100B", "interval": "5min"})
+
+    assert variants(scenario, "publishers[0].count", LOSS).quick(200).changes["traffic.duration"] == f"{6 * 300}s"
