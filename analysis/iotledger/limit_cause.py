@@ -24,6 +24,9 @@ REMEDIES = {
     "trunk": "twice network.trunk.rate",
     "outbox": "twice mqtt.maxInflightMessages",
 }
+KEYS = {"core": r"hosts\..*\.speed", "link": r"network\..*\.rate", "disk": r"hosts\..*Bandwidth"}  # that these change
+QUEUE, DROPPED = "mqtt.maxQueuedMessages", "dropped by the broker"
+PLAIN_CAUSES = re.compile(f"{DROPPED}|refused|denied|down$|crashed")  # of balance.csv; a timeout has a cause in turn
 NO_PARTS = ("latency", "cpu_time")  # among the times in a summary
 
 
@@ -36,9 +39,10 @@ class Cause(NamedTuple):
     use: Use | None = None
 
 
-def find(over: Outcome, under: Outcome | None, broken: Sequence[Clause], probe: Callable[[], Cause | None]) -> Cause:
+def find(over: Outcome, under: Outcome | None, broken: Sequence[Clause], probe: Callable[[], Cause | None],
+         key: str = "") -> Cause:
     """@param over the trial just beyond the limit @param under that just within it @param broken clauses, in `over`
-    @param probe finds by further runs what holds a sender back
+    @param probe finds by further runs what holds a sender back @param key that is searched
     """
     for clause in broken:
         if clause.quantity in USED and clause.is_upper:
@@ -51,13 +55,18 @@ def find(over: Outcome, under: Outcome | None, broken: Sequence[Clause], probe: 
         if failure and fails_more and is_sudden and failure.kind == "time-out":
             return cause._replace(kind="time-out", text=f"{failure.text}; they wait for {cause.text}")
         return cause
+    latency = max((flow.rows["latency_s"].max() for flow in over.main), default=0.0)
+    outbox = next((use for use in over.uses if use.kind == "outbox" and use.wait > latency / 4), None)
+    is_loss = fails_more or any(clause.quantity in ("loss", "success") for clause in broken)
+    if is_loss and (lost := _of_balance(over, under)):
+        # A queue also overflows behind a full window, or under a load that grows it: then that is the cause.
+        if key == QUEUE or not (over.growth or (outbox and lost.kind == "queue")):
+            return lost
     if held_back := probe():
         return held_back
-    latency = max((flow.rows["latency_s"].max() for flow in over.main), default=0.0)
-    for use in over.uses:
-        if use.kind == "outbox" and use.wait > latency / 4:
-            return of_outbox(use)
-    if failure and (fails_more or any(clause.quantity in ("loss", "success") for clause in broken)):
+    if outbox:
+        return of_outbox(outbox)
+    if failure and is_loss:
         return failure
     if over.sent < SENT:
         return Cause("clients", f"the clients, which send only {percent(over.sent)} of the rate that is asked for",
@@ -85,6 +94,26 @@ def _of_use(use: Use) -> Cause:
     kind = next((family for family, kinds in FAMILIES.items() if use.kind in kinds), "queue")
     return Cause(kind, f"{use.name}, which is busy {percent(use.busy)} of the time",
                  REMEDIES.get(use.kind, "").format(role=use.role, node=use.node), use)
+
+
+def _of_balance(over: Outcome, under: Outcome | None) -> Cause | None:
+    """The cause in the message balance whose share has risen most, if it needs no further explanation."""
+    def shares(outcome: Outcome) -> dict[str, float]:
+        rows = outcome.tables.balance[outcome.tables.balance["group"] != "attacker"]
+        return {str(cause): own["count"].sum() / rows["count"].sum() for cause, own in rows.groupby("cause") if cause}
+
+    before, after = shares(under) if under else {}, shares(over)
+    cause = max(after, key=lambda own: after[own] - before.get(own, 0.0), default="")
+    if not PLAIN_CAUSES.search(cause) or after[cause] <= before.get(cause, 0.0) or any(
+            flow.table in ("transactions", "requests", "streams", "operations") and not flow.rows["good"].all()
+            for flow in over.main):
+        return None
+    rows = over.tables.balance[over.tables.balance["cause"] == cause]
+    node, count = rows.groupby("node")["count"].sum().idxmax(), f"{rows['count'].sum():,}"
+    if cause == DROPPED:
+        return Cause("queue", f"a broker's queue for {node or 'a subscriber'}, which overflows ({QUEUE}); messages "
+                     f"{DROPPED}: {count}", f"twice {QUEUE}")
+    return Cause("failure", f"failed messages with the cause '{cause}': {count}{node and f', most of them at {node}'}")
 
 
 def _of_failures(outcome: Outcome) -> Cause | None:
@@ -128,6 +157,13 @@ def _of_parts(outcome: Outcome, named: set[str]) -> Cause:
     if re.search("commit|order", part) and len(blocks) and (blocks["reason"] == "timeout").mean() > 0.5:
         return Cause("time-out", f"the time-out fabric.BatchTimeout, for which blocks wait: {text}")
     return Cause("latency", f"nothing is full: {text}")
+
+
+def changes_key(cause: Cause, key: str) -> bool:
+    """Whether the remedy is to change the very key that is searched."""
+    if key in cause.remedy.split() or (key.endswith(".duty") and "duty" in cause.remedy):
+        return True
+    return bool(cause.use and cause.use.kind in FAMILIES.get(cause.kind, ()) and re.fullmatch(KEYS[cause.kind], key))
 
 
 def next_full(cause: Cause, under: Outcome) -> tuple[float, str]:

@@ -49,7 +49,8 @@ class Limit:
     cause: str
     """The same in words."""
     raised: float | None
-    """About where the limit would be if what limits could take twice as much. None if that cannot be told."""
+    """About where the limit would be if what limits could take twice as much. None if that cannot be told,
+    or if it is the key itself."""
     tries: pandas.DataFrame = field(repr=False)
     """The rows of limit.csv: one for each value that was tried."""
     result: Result | None = field(repr=False)
@@ -242,7 +243,7 @@ class Search:
         if best and not over:
             lines += self._foretell(best)
         raised = None
-        if best and cause.remedy:
+        if best and cause.remedy and not limit_cause.changes_key(cause, self.key.name):
             factor, then = limit_cause.next_full(cause, best.outcome)
             raised = float(f"{self._load(self._load(best.value) * factor):.2g}")
             raised = max(round(raised), 1) if self.key.is_whole else raised
@@ -258,7 +259,7 @@ class Search:
         quick = self._quick.get(over.value, over)
         return limit_cause.find(over.outcome, under.outcome if under else None, over.broken, lambda: limit_probe.find(
             over if quick.holds else quick, self.clauses,
-            lambda variant, name: runner.run([variant], f"trying {{}} without {name}")[0]))
+            lambda variant, name: runner.run([variant], f"trying {{}} without {name}")[0]), self.key.name)
 
     def _tell_check(self, best: Trial, runner: Runner) -> str:
         verdict, value = self._verdicts[best.value], self.key.write(best.value)

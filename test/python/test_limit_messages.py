@@ -39,6 +39,7 @@ def test_a_link_has_to_carry_what_is_published():
     limit = il.find(devices(), RATE, LOSS, start="20kbps")
 
     assert limit.value == pytest.approx(NEEDED, rel=0.06) and limit.kind == "link", limit.tries.to_string()
+    assert limit.raised is None and "twice" not in str(limit)  # the rate is what was searched
 
 
 @pytest.mark.parametrize("scenario, key, start", [
@@ -94,3 +95,19 @@ def test_a_trial_waits_for_a_rare_group_if_its_loss_counts():
     scenario = site({"topic": "alive", "payload": "100B", "interval": "5min"})
 
     assert variants(scenario, "publishers[0].count", LOSS).quick(200).changes["traffic.duration"] == f"{6 * 300}s"
+
+
+OUTAGE = {"network.fidelity": "message", "mqtt": {"bridgedBrokers": 2, "maxQueuedMessages": 100},
+          "traffic": {"duration": "60s", "publishers": {"count": 10, "interval": "1s", "qos": 1}, "subscribers": {"qos": 1}},
+          "faults": [{"type": "link-down", "node": "broker", "at": "20s", "until": "50s"}]}
+
+
+@pytest.mark.parametrize("scenario, key, start, kind, words", [
+    (OUTAGE, "mqtt.maxQueuedMessages", 100, "queue", "queue for broker2, which overflows (mqtt.maxQueuedMessages)"),
+    (OUTAGE, "publishers.count", 10, "queue", "queue for broker2, which overflows (mqtt.maxQueuedMessages)"),
+    ({**OUTAGE, "mqtt": {}, "faults": [{"type": "crash", "node": "publisher1", "at": "20s"}]}, "publishers.count", 10,
+     "failure", "publisher down")], ids=["queue", "load", "crash"])
+def test_the_cause_of_a_loss_is_that_of_the_balance(scenario, key, start, kind, words):
+    limit = il.find(scenario, key, LOSS, start=start, tries=1)
+
+    assert limit.kind == kind and words in limit.cause, limit.cause
