@@ -79,13 +79,14 @@ def cards(tables: Tables) -> Iterator[Card]:
 def _in_flight(tables: Tables) -> Iterator[str]:
     """A sentence for each group of which many messages have neither arrived nor failed at some point."""
     for group, rows in tables.balance.groupby("group"):
-        counts = rows.assign(waiting=rows["count"].where(is_pending(rows), 0)).groupby("point")[["waiting", "count"]].sum()
-        shares = counts["waiting"] / counts["count"]
+        waiting = rows["count"].where(is_pending(rows), 0).groupby(rows["point"]).sum()
+        counts = rows.groupby("point")["count"].sum()
+        shares = waiting / counts
         if shares.max() > MANY:
             point = shares.idxmax()
             place = ", ".join(f"{name} {value}" for name, value in zip(tables.names, tables.values[point]))
             others = f", the worst of {(shares > MANY).sum()} such points" if (shares > MANY).sum() > 1 else ""
-            yield (f"{counts['waiting'][point]:,} of {counts['count'][point]:,} messages of {group} were still in flight "
+            yield (f"{waiting[point]:,} of {counts[point]:,} messages of {group} were still in flight "
                    f"at the end{place and f' ({place}{others})'}. Delivery, latency and loss leave them out.")
 
 
@@ -111,4 +112,5 @@ def print_summary(tables: Tables, _summary: pd.DataFrame) -> None:
 def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
     """The balance in the report."""
     if len(tables.balance):
-        yield Section("Message balance", " ".join([sentence(TITLE), NOTE, *_in_flight(tables)]), tables=[_table(tables)])
+        note = " ".join([sentence(TITLE), NOTE, *_in_flight(tables)])
+        yield Section("Message balance", note, tables=[_table(tables)])

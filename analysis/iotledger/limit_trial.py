@@ -119,7 +119,7 @@ class Runner:
 
     def _judge(self, variant: Variant, plan: sweeps.Plan) -> Trial:
         folder, demand = Path(plan.tasks[0].folder), limit_condition.demand(self.clauses)
-        publishers = [int(limit_length.number(own["count"])) for own in groups_of(variant.tree, "traffic", "publishers")]
+        publishers = [int(own["count"]) for own in groups_of(variant.tree, "traffic", "publishers")]
         outcome = Outcome(Tables(folder, plan.points), demand.fatal_growth(variant.written), demand.tail, publishers)
         measured = [self._measure(clause, outcome) for clause in self.clauses]
         overload = (str(outcome.backlog) if outcome.backlog else

@@ -98,7 +98,8 @@ def test_a_trial_waits_for_a_rare_group_if_its_loss_counts():
 
 
 OUTAGE = {"network.fidelity": "message", "mqtt": {"bridgedBrokers": 2, "maxQueuedMessages": 100},
-          "traffic": {"duration": "60s", "publishers": {"count": 10, "interval": "1s", "qos": 1}, "subscribers": {"qos": 1}},
+          "traffic": {"duration": "60s", "publishers": {"count": 10, "interval": "1s", "qos": 1},
+                      "subscribers": {"qos": 1}},
           "faults": [{"type": "link-down", "node": "broker", "at": "20s", "until": "50s"}]}
 
 
