@@ -254,7 +254,8 @@ def _add_scenario(command: argparse.ArgumentParser, has_jobs: bool = True) -> No
     command.add_argument("scenario", metavar="SCENARIO.yaml", type=lambda text: places.find_scenario(_path(text)),
                          help="a file, or the name of one that comes with the program, as quickstart")
     command.add_argument("--set", metavar="KEY=VALUE", action="append", default=[], dest="settings",
-                         help="set a key of the scenario, as keyVerification.devices=50")
+                         help="set a key of the scenario, as keyVerification.devices=50 or "
+                              "traffic.publishers[1].payload=2KB")
     command.add_argument("--seed", metavar="N", help="set the scenario's seed")
     if has_jobs:
         command.add_argument("--jobs", metavar="N", type=_count,
@@ -368,7 +369,7 @@ def find_command(options: argparse.Namespace) -> int:
     from . import limits
 
     out = options.out or Path("results") / file_name(f"{core.name}-limit")
-    fixed = None if options.as_written else [setting.partition("=")[0].strip() for setting in options.settings]
+    fixed = None if options.as_written else options.set_keys
     try:
         search = limits.Search(limits.Scenario(core), options.key, options.condition, options.start, options.least, fixed)
         _warn(core.warnings)
@@ -435,11 +436,18 @@ def _load(options: argparse.Namespace, defaults: str = "") -> Any:
     try:
         path = str(options.scenario)
         scenario = core.Scenario.load_with(path, defaults, "serve") if defaults else relocation.load(core, path)
+        options.set_keys = []  # by their full names
         for setting in options.settings:
             key, equals, value = setting.partition("=")
             if not equals or not key:
                 raise BadInput(f"--set: expected KEY=VALUE, got '{setting}'")
-            scenario.set(key.strip(), value)
+            try:
+                scenario.set(key := key.strip(), value)
+            except ValueError as refusal:
+                from . import key_places
+
+                key = key_places.set_refused(scenario, key, value, "--set", refusal)
+            options.set_keys.append(key)
         if options.seed is not None:
             scenario.set("seed", options.seed)
         if options.pcap:

@@ -9,13 +9,12 @@ import copy
 import math
 import re
 from dataclasses import dataclass
-from functools import cache
 from itertools import takewhile
-from typing import Any, Iterator, Mapping, NamedTuple, Sequence
+from typing import Any, Mapping, Sequence
 
 import yaml
 
-from . import _core
+from . import _core, key_places
 from .points import parse_quantity
 from .scenario import Scenario
 
@@ -29,59 +28,10 @@ RELIEVING = re.compile(r".*\.(interval|period|pause|rate|cores|speed|threads|wor
 FIRST = {"s": 1e-3, "B": 1024.0, "bit/s": 1e6, "": 1e-3}  # where the search begins if the key is 0
 
 
-class Place(NamedTuple):
-    """A single value of a resolved scenario."""
-
-    steps: tuple[str | int, ...]  # keys of maps, and places in lists
-    words: tuple[frozenset[str], ...]  # by which a user may name each step
-    text: str
-
-    @property
-    def key(self) -> str:
-        """Without its places in lists."""
-        return ".".join(step for step in self.steps if isinstance(step, str))
-
-
 def tree_of(scenario: Scenario) -> dict[str, Any]:
     """A scenario with all defaults, each value as its text."""
     tree: dict[str, Any] = yaml.load(scenario.to_yaml(), yaml.BaseLoader)
     return tree
-
-
-@cache
-def _lists() -> frozenset[str]:
-    """The keys that hold entries. A scenario has a single group without a list around it."""
-    return frozenset(row["key"].partition("[]")[0] for row in _core.schema() if "[]" in row["key"])
-
-
-def _places(value: Any, above: Place = Place((), (), "")) -> Iterator[Place]:
-    if isinstance(value, dict):
-        if above.key in _lists() and isinstance(above.steps[-1], str):
-            above = above._replace(words=(*above.words, frozenset(["0"])))
-        for key, own in value.items():
-            yield from _places(own, Place((*above.steps, key), (*above.words, frozenset([key.lower()])), ""))
-    elif isinstance(value, list):
-        for number, own in enumerate(value):
-            names = [str(own[key]).lower() for key in ("label", "name") if isinstance(own, dict) and key in own]
-            yield from _places(own, Place((*above.steps, number), (*above.words, frozenset([str(number), *names])), ""))
-    else:
-        yield above._replace(text=value)
-
-
-def _fits(words: Sequence[str], place: Place) -> bool:
-    """Whether some words name a place: they name its last step, and any of those before, in their order."""
-    steps = iter(place.words[:-1])
-    return words[-1] in place.words[-1] and all(any(word in names for names in steps) for word in words[:-1])
-
-
-def _spell(place: Place, tree: Any) -> str:
-    """`workload.rounds[create].txNumber`."""
-    text = ""
-    for step in place.steps:
-        tree = tree[step]
-        name = (tree.get("label") or tree.get("name") if isinstance(tree, dict) else None) or step
-        text += f".{step}" if isinstance(step, str) else f"[{name}]"
-    return text[1:]
 
 
 @dataclass(frozen=True)
@@ -100,30 +50,22 @@ class Key:
     def of(cls, scenario: Scenario, written: str) -> Key:
         """Finds a key by its name, or by enough of it. @throws ValueError if there is no one such number"""
         tree = tree_of(scenario)
-        words = re.findall(r"[^.\[\]*\s]+", written.lower()) or [""]
-        found = [place for place in _places(tree) if _fits(words, place)]
-        found = [place for place in found if place.key.lower() == ".".join(words)] or found
-        found = [place for place in found if place.key in scenario.core.written] or found  # rather than defaults
+        found = key_places.find(tree, written, scenario.core.written)
         if not found:
             plain = re.sub(r"\[.*?\]", "", written)
-            others = [_spell(place, tree) for place in _places(tree) if _fits(plain.lower().split("."), place)]
-            if others:
-                raise ValueError(f"{written}: expected an entry that this scenario has, as in {', '.join(others[:4])}")
-            scenario.copy().set(plain, 1)  # it knows which key may have been meant
+            scenario.copy().core.set(plain, "1", "Scenario.set")  # it knows which key may have been meant
             raise ValueError(f"{written}: expected a key that has a value in this scenario; give it one to begin with")
-        if len({(place.key, place.text) for place in found}) > 1:
-            raise ValueError(f"{written}: expected one key, found "
-                             f"{', '.join(_spell(place, tree) for place in found[:4])}{' …' * (len(found) > 4)}")
-        name = _spell(found[0], tree) if len(found) == 1 else found[0].key
+        name = key_places.spell(found[0], tree) if len(found) == 1 else found[0].key
         row = next((row for row in _core.schema() if re.fullmatch(
             re.escape(row["key"].replace("[]", "")).replace(r"\*", "[^.]+"), found[0].key)), {"type": "", "range": ""})
-        quantity = parse_quantity(found[0].text)
+        text = found[0].text or ""
+        quantity = parse_quantity(text)
         if quantity is None or row["type"] not in (*BASES, "", "text"):
-            raise ValueError(f"{name}: expected a key that holds a number, got '{found[0].text}'")
+            raise ValueError(f"{name}: expected a key that holds a number, got '{text}'")
         unit = BASES.get(row["type"], quantity[1])
         is_whole = unit == "B" or row["type"] == "count" or (
-            row["type"] not in BASES and found[0].text.isdecimal() and not name.lower().endswith("tps"))
-        ends = [number[0] for text in row["range"].split() if (number := parse_quantity(text))]
+            row["type"] not in BASES and text.isdecimal() and not name.lower().endswith("tps"))
+        ends = [number[0] for word in row["range"].split() if (number := parse_quantity(word))]
         least = max(ends[0] if ends else 0.0, 1.0 if is_whole or unit == "bit/s" else 1e-9)
         return cls(name, tuple(place.steps for place in found), unit, is_whole, least,
                    ends[1] if len(ends) > 1 else 1e9 if unit != "bit/s" else 1e13, quantity[0])
@@ -163,7 +105,8 @@ class Key:
         found = {}
         for steps in self.places:  # a list is set as a whole; rounds with what a file of Caliper's has set
             names = [str(step) for step in takewhile(lambda step: isinstance(step, str), steps)]
-            length = next((own for own in range(1, len(names)) if ".".join(names[:own]) in _lists()), len(names))
+            length = next((own for own in range(1, len(names)) if ".".join(names[:own]) in key_places.lists()),
+                          len(names))
             names = names[:1 if names == ["workload", "rounds"] else length]
             found[".".join(names)] = at(tree, names)
         return found

@@ -95,7 +95,7 @@ class Variants:
                 changes[DURATION] = tree["traffic"]["duration"] = f"{math.ceil(duration)}s"
         settings: dict[str, Any] = dict(changes)
         before = [limit_length.written_round(own) for own in self._rounds(tree)]
-        if stretch and self._is_free("workload.rounds"):
+        if stretch and all(self._is_free(f"workload.rounds{field}") for field in ("", ".txNumber", ".txDuration")):
             changes.update(self._fit_rounds(tree, value, stretch))
         gains = [limit_length.written_round(own) - length for own, length in zip(self._rounds(tree), before)]
         settings.update(self._key.settings(tree))

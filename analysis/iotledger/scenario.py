@@ -13,7 +13,7 @@ from typing import Any, Mapping
 
 import yaml
 
-from . import _core, relocation
+from . import _core, key_places, relocation
 from .places import find_scenario
 from .points import yaml_text
 from .script_objects import Objects
@@ -69,13 +69,19 @@ class Scenario:
     def set(self, key: str, value: Any) -> Scenario:
         """Sets a key such as `keyVerification.devices`, or a whole section, and returns self.
 
+        As in `find`, a key may name an entry of a list, as `traffic.publishers[1].payload`, or be abbreviated.
+
         A key set so is taken out of the sweep: it has been fixed. To sweep it over other values,
         set `sweep.KEY` to a list of them; to sweep nothing, set `sweep` to None.
 
         `value` is anything that YAML can say: 50, "5ms", [[1, 3]], {"cores": 4}; or a function or a class
         of your own. If it does not fit, ScenarioError is raised at once, and the scenario stays as it was.
         """
-        self.core.set(key, yaml_text(self.objects.put(value)), "Scenario.set")
+        text = yaml_text(self.objects.put(value))
+        try:
+            self.core.set(key, text, "Scenario.set")
+        except ValueError as refusal:
+            key_places.set_refused(self.core, key, text, "Scenario.set", refusal)
         return self
 
     def get(self, key: str) -> Any:
