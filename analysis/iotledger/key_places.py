@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 import copy
-import math
 import re
+import sys
 from functools import cache
 from typing import Any, Collection, Iterator, NamedTuple, Sequence
 
@@ -107,7 +107,7 @@ def set_refused(core: _core.Scenario, key: str, text: str, source: str, refusal:
     tree.pop("sweep", None)
     try:
         targets = _targets(tree, key, core.written)
-        value = yaml.compose(text if text.strip() else "null", yaml.SafeLoader)
+        value = _node_of(text if text.strip() else "null")
     except (ValueError, yaml.YAMLError) as error:
         told = error if isinstance(error, ValueError) else f"{key}: expected YAML, got {text!r}"
         raise _core.ScenarioError(f"{source}: {told}") from None
@@ -128,7 +128,7 @@ def set_refused(core: _core.Scenario, key: str, text: str, source: str, refusal:
     # Caliper's need their section. Nodes keep the quotes of each value.
     for length, has_defaults in ((depth, False), (depth, True), (1, True)):
         whole = ".".join(map(str, steps[:length]))
-        node = yaml.compose(resolved, yaml.SafeLoader)
+        node = _node_of(resolved)
         for step in steps[:length]:
             node = next(own for field, own in node.value if field.value == step)
         if not has_defaults:
@@ -172,8 +172,13 @@ def _changes_nothing(core: _core.Scenario, key: str, node: Any, source: str) -> 
     return other.to_yaml() == core.to_yaml()
 
 
+def _node_of(text: str) -> Any:
+    loader: Any = yaml.SafeLoader(text)
+    return loader.get_single_node()
+
+
 def _text_of(node: Any) -> str:
-    return str(yaml.serialize(node, width=math.inf, allow_unicode=True))
+    return str(yaml.serialize(node, width=sys.maxsize, allow_unicode=True))
 
 
 def _put(node: Any, steps: Sequence[str | int], value: Any) -> Any:

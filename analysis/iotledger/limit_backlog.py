@@ -10,6 +10,7 @@ from typing import Iterator, NamedTuple
 
 import numpy as np
 import pandas as pd
+from numpy.typing import NDArray
 
 from .measures import is_pending
 from .tables import Tables
@@ -47,7 +48,7 @@ def of_rows(rows: pd.DataFrame, share: float, end: float, settling: float, tail:
     return None
 
 
-def _growth(sent: np.ndarray, ended: np.ndarray, settling: float) -> float:
+def _growth(sent: NDArray[np.float64], ended: NDArray[np.float64], settling: float) -> float:
     """Compares the smallest backlog of each quarter, which a burst or a subscriber's sleep does not raise."""
     edges = np.linspace(sent[0] + settling * (sent[-1] - sent[0]), sent[-1], 5)
     times = np.union1d(edges, sent)
