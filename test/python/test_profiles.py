@@ -24,7 +24,8 @@ GATEWAY = {"platform": {"gateways": {"count": 1}, "providers": {"services": "a"}
 
 
 def warnings_of(scenario, **more):
-    return il.Scenario.of({**scenario, **more}).warnings
+    """Without those of test_omissions.py."""
+    return [line for line in il.Scenario.of({**scenario, **more}).warnings if ": not simulated: " not in line]
 
 
 def read(name):
