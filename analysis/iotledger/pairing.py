@@ -100,7 +100,7 @@ def match(a: Side, b: Side) -> tuple[list[Pair], list[str]]:
 
 
 def _names_copies(a: Side, b: Side, key: str) -> bool:
-    """Whether a key names the copies of files in a result, as when that is run again, and their names tell them apart."""
+    """Whether a key names the copies of files in a result, as in its rerun, and their names tell them apart."""
     values = [side.swept.get(key, []) for side in (a, b)]
     return (any(PART.match(value) for own in values for value in own)
             and all(len(set(map(_file_name, own))) == len(own) for own in values))
