@@ -102,9 +102,9 @@ def small_points(path):
     return [scenario.at_point(point) for point in points]
 
 
-def loses_packets(scenario):
-    """Whether a device's link does."""
-    return float(scenario.get("network.link.loss")) > 0
+def retransmits(scenario):
+    """Whether a device's link loses packets, or is so slow that timeouts expire while they are in flight."""
+    return float(scenario.get("network.link.loss")) > 0 or scenario.get("network.link.profile") == "nb-iot"
 
 
 def quickstart():
@@ -129,7 +129,7 @@ def recorded(tmp_path_factory):
 def test_a_recording_of_every_scenario_has_nothing_malformed(path, tmp_path):
     for number, scenario in enumerate(small_points(path)):
         result = il.run(scenario, out=tmp_path / str(number), pcap="broker")
-        explained = OF_LOSS if loses_packets(scenario) else OF_PACE
+        explained = OF_LOSS if retransmits(scenario) else OF_PACE
         found, types = judge(*result.pcap, explained=explained + OF_CRASH * any(result.events["event"] == "crash"))
         assert not found, scenario.to_yaml()
         if scenario.get("network.transport") != "tls":  # which tshark cannot read
