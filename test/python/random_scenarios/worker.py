@@ -55,6 +55,7 @@ class Witness:
 def main() -> int:
     """Entry point."""
     path, out, seconds, recorded = sys.argv[1:]
+    sys.path.append(sys.path.pop(0))  # this folder has a platform.py, which must not hide that of Python
     resource.setrlimit(resource.RLIMIT_AS, (ADDRESSES, ADDRESSES))
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
     done = threading.Event()
