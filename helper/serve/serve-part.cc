@@ -268,7 +268,8 @@ ServePart::Apply(const RelayEntry& entry)
     {
         const auto seconds = quantity::ParseCount(entry.data.ToString());
         const bool isKnown = seconds && *seconds <= UINT32_MAX;
-        m_realClock = isKnown ? std::optional(Seconds(*seconds)) : std::nullopt;
+        m_realClock =
+            isKnown ? std::optional(Seconds(static_cast<uint32_t>(*seconds))) : std::nullopt;
     }
     else if (entry.kind == Kind::WARNING)
     {
