@@ -104,7 +104,7 @@ def small_points(path):
 
 def retransmits(scenario):
     """Whether a device's link loses packets, or is so slow that timeouts expire while they are in flight."""
-    return float(scenario.get("network.link.loss")) > 0 or scenario.get("network.link.profile") == "nb-iot"
+    return float(scenario.get("network.link.loss")) > 0 or "profile: nb-iot" in scenario.to_yaml()
 
 
 def quickstart():
