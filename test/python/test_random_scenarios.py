@@ -92,10 +92,10 @@ def test_a_run_that_lasts_too_long_is_given_up(tmp_path):
     path = tmp_path / "long.yaml"
     path.write_text("keyVerification: {devices: 500, rounds: 1000}", encoding="utf-8")
 
-    ending = trial.run(path, tmp_path / "out", seconds=1)
+    ending = trial.run(path, tmp_path / "out", seconds=0.3)
 
     assert ending.code == worker.ENDLESS
-    assert ending.fault.startswith("does not end: in 1 s of CPU time")
+    assert ending.fault.startswith("does not end: in ")
 
 
 def test_a_crash_is_a_fault_and_a_clear_message_is_none():
