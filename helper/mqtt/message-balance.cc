@@ -52,10 +52,16 @@ MessageBalance::Add(std::string_view group,
                     std::string_view node,
                     uint64_t count)
 {
-    if (count > 0)
+    if (count == 0)
     {
-        m_counts[Key(group, subscriber, fate.GetOutcomeName(), fate.GetCauseName(), node)] += count;
+        return;
     }
+    std::string key;
+    for (const auto text : {group, subscriber, fate.GetOutcomeName(), fate.GetCauseName(), node})
+    {
+        key.append(text).push_back('\0');
+    }
+    m_counts[std::move(key)] += count;
 }
 
 CsvTable
@@ -64,8 +70,13 @@ MessageBalance::MakeTable(uint64_t run) const
     CsvTable table({"run", "group", "subscriber", "outcome", "cause", "node", "count"});
     for (const auto& [key, count] : m_counts)
     {
-        const auto& [group, subscriber, outcome, cause, node] = key;
-        table.Cell(run).Cell(group).Cell(subscriber).Cell(outcome).Cell(cause).Cell(node);
+        table.Cell(run);
+        for (std::string_view rest = key; !rest.empty();)
+        {
+            const auto text = rest.substr(0, rest.find('\0'));
+            table.Cell(text);
+            rest.remove_prefix(text.size() + 1);
+        }
         table.Cell(count).EndRow();
     }
     return table;

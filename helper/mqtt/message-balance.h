@@ -13,7 +13,6 @@
 #include <map>
 #include <string>
 #include <string_view>
-#include <tuple>
 
 namespace ns3
 {
@@ -89,11 +88,9 @@ class MessageBalance
     CsvTable MakeTable(uint64_t run) const; //!< its rows are sorted by their texts
 
   private:
-    /// Group, subscriber, outcome, cause and node.
-    using Key =
-        std::tuple<std::string, std::string, std::string_view, std::string_view, std::string>;
-
-    std::map<Key, uint64_t> m_counts;
+    /// By group, subscriber, outcome, cause and node, each ended by U+0000, which no MQTT string
+    /// has.
+    std::map<std::string, uint64_t> m_counts;
 };
 
 } // namespace iotledger

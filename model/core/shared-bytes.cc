@@ -149,9 +149,13 @@ SharedBytes
 SharedBytes::SliceJoined(uint64_t begin, uint64_t size) const
 {
     const auto& [first, second] = GetJoined();
-    const uint64_t own = first.GetSize() - std::min(begin, first.GetSize());
-    const uint64_t skipped = begin - std::min(begin, first.GetSize());
-    return first.Slice(begin, size).Join(second.Slice(skipped, size - std::min(own, size)));
+    if (begin >= first.GetSize())
+    {
+        return second.Slice(begin - first.GetSize(), size);
+    }
+    const uint64_t own = first.GetSize() - begin;
+    return size <= own ? first.Slice(begin, size)
+                       : first.Slice(begin).Join(second.Slice(0, size - own));
 }
 
 void

@@ -9,6 +9,7 @@
 #include "ns3/hash.h"
 
 #include <algorithm>
+#include <cstring>
 
 namespace ns3
 {
@@ -49,12 +50,19 @@ Fingerprint&
 Fingerprint::Add(const SharedBytes& bytes)
 {
     // Stored zeros at the end of the head and virtual ones must give the same result.
+    constexpr uint8_t ZEROS[8]{};
+    const uint8_t* head = bytes.GetHead();
     auto size = bytes.GetHeadSize();
-    while (size > 0 && bytes.GetHead()[size - 1] == 0)
+    while (size >= sizeof(ZEROS) &&
+           std::memcmp(head + size - sizeof(ZEROS), ZEROS, sizeof(ZEROS)) == 0)
+    {
+        size -= sizeof(ZEROS);
+    }
+    while (size > 0 && head[size - 1] == 0)
     {
         size--;
     }
-    return Add(bytes.GetSize()).Add(bytes.GetHead(), size);
+    return Add(bytes.GetSize()).Add(head, size);
 }
 
 uint64_t

@@ -17,6 +17,7 @@
 #include <cstdlib>
 #include <dlfcn.h>
 #include <filesystem>
+#include <map>
 #include <stdexcept>
 #include <utility>
 
@@ -121,7 +122,15 @@ ProfileFile::ProfileFile(std::string kind,
                                     ": expected a file of text, got none: " + error.what());
     }
     m_digest = SharedBytes(Sha256Digest(SharedBytes(text))).ToHex();
-    m_root = ReadYaml(text, {path, 1});
+    // Parsing takes far longer than reading, and each point of a sweep names the same files.
+    thread_local std::map<std::string, std::pair<std::string, ScenarioValue>> parsed; // by path
+    auto& [digest, root] = parsed[path];
+    if (digest != m_digest)
+    {
+        root = ReadYaml(text, {path, 1});
+        digest = m_digest;
+    }
+    m_root = root;
 }
 
 const std::string&

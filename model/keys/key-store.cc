@@ -106,9 +106,9 @@ KeyPool::Read(const SharedBytes& message)
     }
     if (m_batches.size() == MOST_BATCHES)
     {
-        m_batches.pop_front();
+        m_batches.pop_back();
     }
-    m_batches.push_back(batch);
+    m_batches.push_front(batch);
     return batch;
 }
 

@@ -93,7 +93,7 @@ class KeyPool
     std::unordered_map<SharedBytes, Id, Hash> m_ids;
     std::vector<SharedBytes> m_keys; //!< by number
     std::array<Directory, 2> m_directories;
-    std::deque<std::shared_ptr<const Batch>> m_batches; //!< the latest
+    std::deque<std::shared_ptr<const Batch>> m_batches; //!< the latest, newest first
 };
 
 /**

@@ -260,6 +260,10 @@ MqttOutbox::GetQueued(Time now) const
 MqttHeld
 MqttOutbox::GetHeld(Time now) const
 {
+    if (!m_kept.IsEdited())
+    {
+        return {};
+    }
     MqttHeld held = GetQueued(now);
     for (const auto& message : m_kept->inFlight)
     {

@@ -162,8 +162,8 @@ MqttHeld
 MqttSessions::GetQueued() const
 {
     MqttHeld all;
-    m_sessions.ForEach([&all](const MqttSession& session) {
-        const MqttHeld held = session.outbox.GetHeld(Simulator::Now());
+    m_sessions.ForEach([&all, now = Simulator::Now()](const MqttSession& session) {
+        const MqttHeld held = session.outbox.GetHeld(now);
         all.messages += held.messages;
         all.bytes += held.bytes;
     });
