@@ -20,7 +20,7 @@ COMPARED = "; in parentheses, times as much as with the sweep's classical algori
 ALGORITHMS = ("network.tls.group", "network.tls.certificate")  # the keys whose values may be post-quantum
 # The head of a column, and the quantity and statistic that it shows.
 COLUMNS = {"bytes": ("bytes", "mean"), "first, mean": ("first", "mean"), "again, p95": ("again", "p95")}
-FAILURES = ("failed attempts", "not through at the end")  # further columns, if an attempt has failed
+FAILURES = ("failed attempts", "still failing at the end")  # further columns, if an attempt has failed
 FAILED = "failed"  # the kind of a client's last row if it tried in vain until the end
 NO_DEVICES = ("subscriber", "broker", "attacker")  # roles; a broker is the client of another one by its bridge
 

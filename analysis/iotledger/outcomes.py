@@ -64,7 +64,8 @@ class Subject:
     def print_table(self, title: str, tables: Tables, rows: pd.DataFrame, summary: pd.DataFrame) -> None:
         """Prints the same."""
         table = self.table(tables, rows, summary)
-        print_table(title, table.head, table.rows)
+        if table.rows:
+            print_table(title, table.head, table.rows)
 
     def section(self, heading: str, note: str, tables: Tables, rows: pd.DataFrame,
                 summary: pd.DataFrame) -> Section:
