@@ -191,13 +191,24 @@ main(int argc, char* argv[])
     Simulator::Run();
 
     std::cout << "delivery_s,acknowledgement_s\n";
+    Time sum;
+    int64_t delivered = 0;
     for (const auto& [name, publisher] : publishers)
     {
         for (const auto& journey : publisher.GetJourneys())
         {
             std::cout << journey.delivery.GetSeconds() << ","
                       << journey.acknowledgement.GetSeconds() << "\n";
+            if (journey.delivery.IsPositive())
+            {
+                sum += journey.delivery;
+                ++delivered;
+            }
         }
+    }
+    if (delivered > 0)
+    {
+        std::cerr << "mean delivery time " << (sum / delivered).GetSeconds() << " s\n";
     }
     std::cerr << counter.segments << " segments with data, " << counter.again << " sent again\n";
     Simulator::Destroy();
