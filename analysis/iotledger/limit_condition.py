@@ -15,6 +15,8 @@ from .points import parse_quantity
 from .text import human, percent
 
 if TYPE_CHECKING:
+    import pandas as pd
+
     from .limit_outcome import Flow, Outcome
     from .load import Use
 
@@ -156,7 +158,7 @@ def measure(clause: Clause, outcome: Outcome, clauses: Sequence[Clause]) -> floa
         counts_lost = not any(own.quantity in ("loss", "success") for own in clauses)
         values = [_latency(flow, clause.statistic, counts_lost) for flow in flows]
     elif quantity in ("loss", "success"):
-        has_traffic = subject == "publisher" or any(flow.table == "telemetry" for flow in flows)
+        has_traffic = subject == "publisher" or any(flow.name in ("telemetry", "publisher") for flow in flows)
         losses = [*outcome.losses(flows, subject), *(outcome.entry_losses if has_traffic else ())]
         values = [loss if quantity == "loss" else 1 - loss for loss in losses]
     elif quantity == "throughput":
@@ -187,7 +189,16 @@ def _latency(flow: Flow, statistic: str, counts_lost: bool) -> float:
     if times.empty:
         return math.inf
     if statistic in ("", "mean"):
-        return math.inf if rows["answered"].mean() < 1 - UNANSWERED else float(times[rows["answered"]].mean())
+        if rows["answered"].mean() < 1 - UNANSWERED:
+            return math.inf
+        times = times[rows["answered"]]
+    # A message in flight will take at least as long as it has so far.
+    return max(_statistic(times, statistic), _statistic(flow.ages.combine_first(times.dropna()), statistic))
+
+
+def _statistic(times: pd.Series[float], statistic: str) -> float:
+    if statistic in ("", "mean"):
+        return float(times.mean())
     share = {"min": 0.0, "max": 1.0}.get(statistic)
     return float(times.quantile(float(statistic[1:]) / 100 if share is None else share, interpolation="nearest"))
 

@@ -39,6 +39,7 @@ class Flow:
     table: str
     rows: pd.DataFrame  # with `begin` [s], `good`, and `answered`: also a conflict is an answer
     share: float  # of all its rows that these are
+    ages: pd.Series[float]  # [s] for which each of its messages has been in flight at the end
 
     @property
     def end(self) -> float:
@@ -122,6 +123,8 @@ class Outcome:
             rows = getattr(self.tables, table) if table in self.tables else ()
             if not len(rows):
                 continue
+            pending = rows[is_pending(rows)]
+            ages = np.fmax(self.tables.resources["time_s"].max(), rows[kind.begin].max()) - pending[kind.begin]
             if table == "operations":
                 rows = rows[~rows["outcome"].isin(ATTACKED)]
             elif "cause" in rows:
@@ -129,10 +132,11 @@ class Outcome:
             rows = rows.assign(begin=rows[kind.begin], good=kind.is_good(rows))
             rows["answered"] = rows["good"] | (rows["committed_s"].notna() if table == "transactions" else False)
             for name, own in rows.groupby(GROUPS[table], sort=False) if table in GROUPS else [(table, rows)]:
+                own_ages = ages[pending[GROUPS[table]] == name] if table in GROUPS else ages
                 if table == "publishes" and (self.tables.deliveries["group"] == name).any():
                     name += ACKS
                 yield Flow(name if table in GROUPS else NAMES.get(table, table), table, own,
-                           self.tables.shares.get(table, 1.0))
+                           self.tables.shares.get(table, 1.0), own_ages)
 
     def losses(self, flows: list[Flow], subject: str) -> list[float]:
         """The share that failed of each flow. Of MQTT messages it is the message balance's.
@@ -164,10 +168,8 @@ class Outcome:
                 found[use.kind, use.role] = max(known, use, key=lambda own: (own.busy, own.wait))
         return sorted(found.values(), key=lambda use: -use.busy)
 
-    @cached_property
-    def _entries(self) -> list[pd.DataFrame]:
-        """The rows of telemetry.csv by entry of `traffic.publishers`, whose nodes are numbered in that order."""
-        rows = self.tables.telemetry
+    def _by_entry(self, rows: pd.DataFrame) -> list[pd.DataFrame]:
+        """Messages by entry of `traffic.publishers`, whose nodes are numbered in that order."""
         if len(self._publishers) < 2 or rows.empty:
             return [rows]
         places = np.repeat(np.arange(len(self._publishers)), self._publishers)
@@ -177,7 +179,10 @@ class Outcome:
     @cached_property
     def entry_losses(self) -> list[float]:
         """The share that failed of each entry of `traffic.publishers`, if there are several: the balance pools them."""
-        ends = [rows.loc[~is_pending(rows), "outcome"] for rows in self._entries if len(self._publishers) > 1]
+        if len(self._publishers) < 2:
+            return []
+        entries = [*self._by_entry(self.tables.telemetry), *self._by_entry(self.tables.deliveries)]
+        ends = [rows.loc[~is_pending(rows), "outcome"] for rows in entries]
         return [float((own != OK).mean()) for own in ends if len(own)]
 
     @cached_property
@@ -203,7 +208,7 @@ class Outcome:
     def backlog(self) -> limit_backlog.Backlog | None:
         """The worst of any group of publishers, if one grows or is old."""
         tables = self.tables
-        groups = [*(("telemetry", rows) for rows in self._entries),
+        groups = [*(("telemetry", rows) for rows in self._by_entry(tables.telemetry)),
                   *(("deliveries", rows) for name, rows in tables.deliveries.groupby("group") if name != "attacker")]
         found = [limit_backlog.of_rows(rows, tables.shares.get(table, 1.0), tables.resources["time_s"].max(), SETTLING,
                                        self._tail) for table, rows in groups]

@@ -136,7 +136,7 @@ class Tables:
     @cached_property
     def deliveries(self) -> pd.DataFrame:
         """Messages from and to programmed devices, a row for each subscriber."""
-        return self._read("deliveries", ["group", "subscriber", "outcome", "cause"], ["sent_s", "latency_s"])
+        return self._read("deliveries", ["publisher", "group", "subscriber", "outcome", "cause"], ["sent_s", "latency_s"])
 
     @cached_property
     def balance(self) -> pd.DataFrame:

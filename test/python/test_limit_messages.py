@@ -112,3 +112,33 @@ def test_the_cause_of_a_loss_is_that_of_the_balance(scenario, key, start, kind, 
     limit = il.find(scenario, key, LOSS, start=start, tries=1)
 
     assert limit.kind == kind and words in limit.cause, limit.cause
+
+
+async def late_burst(node):
+    await node.sleep(1)
+    for _ in range(300):
+        node.publish("r", 1)
+        await node.sleep(0.06)
+    for _ in range(1000):
+        node.publish("r", 1, size=1024)
+    await node.sleep(100)
+
+
+def test_a_message_in_flight_is_at_least_as_late_as_it_is_old():
+    """At 8 kbps, three quarters of all messages have been on their way for 11 s when the run ends."""
+    scenario = devices()
+    scenario["devices"]["sensor"] = {"program": late_burst}
+
+    limit = il.find(scenario, RATE, "p95 latency < 1s and loss < 1%", start="8kbps", tries=1)
+
+    assert limit.value is None and limit.tries["p95_latency_s"][0] == pytest.approx(11, abs=1)
+
+
+def test_the_loss_of_an_entry_counts_if_only_a_program_subscribes():
+    traffic = {**ALARMS["traffic"], "subscribers": {"topics": ["telemetry/#"]}}
+    traffic["publishers"] = [traffic["publishers"][0], {**traffic["publishers"][1], "topic": "r"}]
+    scenario = {**ALARMS, "traffic": traffic, "devices": {"duration": "25s", "reader": {"program": reader}}}
+
+    limit = il.find(scenario, "traffic.publishers[1].payload", LOSS, start="2KB", tries=1)
+
+    assert limit.value is None and limit.tries["loss"][0] == 1
