@@ -430,9 +430,9 @@ def _faster_way(scenario: Any, needs_packets: bool) -> str:
 
 def _load(options: argparse.Namespace, defaults: str = "") -> Any:
     """The scenario with the settings of the command line. @param defaults YAML that holds where the file is silent"""
-    from . import relocation
-
     core = _core()
+    from . import key_places, relocation
+
     try:
         path = str(options.scenario)
         scenario = core.Scenario.load_with(path, defaults, "serve") if defaults else relocation.load(core, path)
@@ -441,13 +441,7 @@ def _load(options: argparse.Namespace, defaults: str = "") -> Any:
             key, equals, value = setting.partition("=")
             if not equals or not key:
                 raise BadInput(f"--set: expected KEY=VALUE, got '{setting}'")
-            try:
-                scenario.set(key := key.strip(), value)
-            except ValueError as refusal:
-                from . import key_places
-
-                key = key_places.set_refused(scenario, key, value, "--set", refusal)
-            options.set_keys.append(key)
+            options.set_keys.append(key_places.set_key(scenario, key.strip(), value, "--set"))
         if options.seed is not None:
             scenario.set("seed", options.seed)
         if options.pcap:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import copy
 import re
 import sys
@@ -94,25 +95,31 @@ def find(tree: Any, written: str, given: Collection[str], is_single: bool = True
     return found
 
 
-def set_refused(core: _core.Scenario, key: str, text: str, source: str, refusal: ValueError) -> str:
-    """Sets a key that `core.set` has refused, if that is because of how it is named. Otherwise raises the refusal.
+def set_key(core: _core.Scenario, key: str, text: str, source: str) -> str:
+    """Sets a key, which may be abbreviated or name an entry of a list.
 
     @param text YAML @param source stands for the file in errors @return the key's full name, without entries
     @throws ScenarioError; the scenario stays as it was
     """
-    if key.startswith("sweep.") or not ("[" in key or MISNAMED.search(str(refusal))):
-        raise refusal
+    if key.startswith("sweep.") or "[" not in key:
+        try:
+            core.set(key, text, source)
+            return key
+        except ValueError as refusal:
+            if key.startswith("sweep.") or not MISNAMED.search(str(refusal)):
+                raise
     resolved = core.to_yaml()
     tree = yaml.load(resolved, yaml.BaseLoader)
     tree.pop("sweep", None)
     try:
-        targets = _targets(tree, key, core.written)
+        targets = _targets(tree, key)
         value = _node_of(text if text.strip() else "null")
     except (ValueError, yaml.YAMLError) as error:
         told = error if isinstance(error, ValueError) else f"{key}: expected YAML, got {text!r}"
         raise _core.ScenarioError(f"{source}: {told}") from None
     if not targets:
-        raise refusal
+        core.set(key, text, source)  # which words the refusal
+        return key
     steps = targets[0]
     name = ".".join(step for step in steps if isinstance(step, str))
     depth = next((own for own, step in enumerate(steps) if isinstance(step, int)), 0)
@@ -126,14 +133,15 @@ def set_refused(core: _core.Scenario, key: str, text: str, source: str, refusal:
         depth = next(own for own in range(len(steps)) if ".".join(name.split(".")[:own]) in lists())  # a list of one
     # A list is set as a whole: if possible without its defaults, which may follow other keys. Rounds from a file of
     # Caliper's need their section. Nodes keep the quotes of each value.
+    corners = _corners(core)
     for length, has_defaults in ((depth, False), (depth, True), (1, True)):
         whole = ".".join(map(str, steps[:length]))
-        node = _node_of(resolved)
-        for step in steps[:length]:
-            node = next(own for field, own in node.value if field.value == step)
+        node = _node_at(resolved, steps[:length])
+        for corner in corners[1:]:
+            _drop_followers(node, _node_at(corner, steps[:length]))
         if not has_defaults:
             _drop_defaults(node, whole, core.written)
-        if _changes_nothing(core, whole, node, source):
+        if _changes_nothing(core, corners, whole, node, source):
             for target in targets:
                 node = _put(node, target[length:], value)
             core.set(whole, _text_of(node), source)
@@ -141,13 +149,13 @@ def set_refused(core: _core.Scenario, key: str, text: str, source: str, refusal:
     raise _core.ScenarioError(f"{source}: {key}: expected a list that can be set without changing the sweep")
 
 
-def _targets(tree: Any, key: str, given: Collection[str]) -> list[tuple[str | int, ...]]:
+def _targets(tree: Any, key: str) -> list[tuple[str | int, ...]]:
     """The steps to each place that a key sets. Behind an entry may follow fields that it does not have yet."""
     section, bracket, rest = key.rpartition("[")
     if not bracket:
-        return [place.steps for place in find(tree, key, given)]
+        return [place.steps for place in find(tree, key, ())]
     entry, _, fields = rest.partition("]")
-    named = [place.steps for place in find(tree, section, given, is_single=False)]
+    named = [place.steps for place in find(tree, section, (), is_single=False)]
     every = [place for place in _places(tree) if (place.steps[:-1] in named if isinstance(place.steps[-1], int) else
                                                   place.steps in named and "0" in place.words[-1])]
     entries = [place.steps for place in every if not WORD.search(entry) or entry.strip().lower() in place.words[-1]]
@@ -163,13 +171,50 @@ def _targets(tree: Any, key: str, given: Collection[str]) -> list[tuple[str | in
     return targets
 
 
-def _changes_nothing(core: _core.Scenario, key: str, node: Any, source: str) -> bool:
+def _corners(core: _core.Scenario) -> list[str]:
+    """The resolved scenario, and then its points at which one swept key has its first or last value."""
+    firsts = {axis.key: axis.values[0] for axis in core.axes}
+    points = [firsts] * bool(firsts) + [{**firsts, axis.key: axis.values[-1]} for axis in core.axes]
+    texts = [core.to_yaml()]
+    for point in points:
+        with contextlib.suppress(ValueError):  # a scenario that is being edited may not be consistent yet
+            texts.append(core.at_point(point).to_yaml())
+    return texts
+
+
+def _changes_nothing(core: _core.Scenario, corners: list[str], key: str, node: Any, source: str) -> bool:
     other = copy.copy(core)
     try:
         other.set(key, _text_of(node), source)
+        return _corners(other) == corners
     except ValueError:
         return False
-    return other.to_yaml() == core.to_yaml()
+
+
+def _node_at(text: str, keys: Sequence[str | int]) -> Any:
+    """The YAML node under some keys of maps; None if there is none."""
+    node = _node_of(text)
+    for key in keys:
+        node = _field(node, key)
+    return node
+
+
+def _field(node: Any, key: str | int) -> Any:
+    entries = node.value if isinstance(node, yaml.MappingNode) else []
+    return next((own for name, own in entries if name.value == key), None)
+
+
+def _drop_followers(node: Any, other: Any) -> None:
+    """Drops the fields of entries that differ at another point of the sweep: they default to a swept key."""
+    if isinstance(node, yaml.SequenceNode) and isinstance(other, yaml.SequenceNode):
+        for pair in zip(node.value, other.value):
+            _drop_followers(*pair)
+    elif isinstance(node, yaml.MappingNode):
+        pairs = [(name, own, _field(other, name.value)) for name, own in node.value]
+        node.value = [(name, own) for name, own, theirs in pairs
+                      if not (isinstance(own, yaml.ScalarNode) and theirs is not None and own.value != theirs.value)]
+        for _, own, theirs in pairs:
+            _drop_followers(own, theirs)
 
 
 def _node_of(text: str) -> Any:

@@ -77,11 +77,7 @@ class Scenario:
         `value` is anything that YAML can say: 50, "5ms", [[1, 3]], {"cores": 4}; or a function or a class
         of your own. If it does not fit, ScenarioError is raised at once, and the scenario stays as it was.
         """
-        text = yaml_text(self.objects.put(value))
-        try:
-            self.core.set(key, text, "Scenario.set")
-        except ValueError as refusal:
-            key_places.set_refused(self.core, key, text, "Scenario.set", refusal)
+        key_places.set_key(self.core, key, yaml_text(self.objects.put(value)), "Scenario.set")
         return self
 
     def get(self, key: str) -> Any:

@@ -57,7 +57,7 @@ def test_a_round_is_named_by_its_label(name, tmp_path):
     ("traffic.publishers[2].payload=1B", "expected an entry that this scenario has, as in traffic.publishers"),
     ("traffic.publishers[1].paylaod=1B", "did you mean 'payload'"), ("traffic.publishers[1].payload=3s", "got '3s'"),
     ("traffic.publishers[1].payload=[", "--set"), ("traffic.publishers.payload=1B", "expected one key, found"),
-    ("count=1", "expected one key, found")])
+    ("count=1", "expected one key, found"), ("network.rate=1Mbps", "expected one key, found")])
 def test_bad_input_is_one_line(setting, words, tmp_path, capsys):
     (tmp_path / "a.yaml").write_text(TEXT)
 
@@ -65,3 +65,23 @@ def test_bad_input_is_one_line(setting, words, tmp_path, capsys):
 
     said = capsys.readouterr().err
     assert code == 2 and said.count("\n") == 1 and "--set" in said and words in said, said
+
+
+def test_an_entry_still_follows_a_swept_key_that_another_entry_overrides():
+    text = "traffic: {publishers: [{count: 2}, {topic: a, qos: 2}]}\nsweep: {mqtt.qos: [0, 1]}"
+
+    changed = il.Scenario.parse(text).set("traffic.publishers[1].payload", "70B")
+
+    edited = il.Scenario.parse(text.replace("qos: 2", "qos: 2, payload: 70B"))
+    for qos in (0, 1):
+        assert changed.at_point({"mqtt.qos": qos}).to_yaml() == edited.at_point({"mqtt.qos": qos}).to_yaml()
+
+
+def test_an_item_of_a_programs_parameter_is_set():
+    async def program(node, n):
+        pass
+
+    scenario = il.Scenario.of({"devices": {"s": {"program": program, "parameters": {"n": [1, 2]}}}})
+
+    assert scenario.copy().set("devices.s.parameters.n[1]", 5).to_yaml() == \
+        scenario.set("devices.s.parameters.n", [1, 5]).to_yaml()
