@@ -40,8 +40,12 @@ def is_discarding(frame: FrameType) -> bool:
 
 def raised_in(frame: FrameType, error: BaseException) -> BaseException:
     """Gives an error the traceback of the user's line that has led to a frame, without raising it there."""
-    frame = next((own for own, _ in traceback.walk_stack(frame) if not own.f_code.co_filename.startswith(OURS)), frame)
+    frame = _users_frame(frame)
     return error.with_traceback(TracebackType(None, frame, frame.f_lasti, frame.f_lineno))
+
+
+def _users_frame(frame: FrameType) -> FrameType:
+    return next((own for own, _ in traceback.walk_stack(frame) if not own.f_code.co_filename.startswith(OURS)), frame)
 
 
 def missing_await(frame: FrameType, call: str) -> BaseException:
@@ -78,23 +82,38 @@ def _definition(function: Any) -> tuple[str, str]:
     return (code.co_name, f"{code.co_filename}:{code.co_firstlineno}: ") if code else ("run", "")
 
 
-def check_truth_test(frame: FrameType) -> None:
-    """Somebody asks whether a Future is true. @throws TypeError if it comes straight from a call
+def check_truth_test(frame: FrameType, makers: Iterable[type]) -> None:
+    """Somebody asks whether a Future is true. @throws TypeError if it comes straight from a method of @p makers
 
-    One in a variable gets a warning only, as the program may just ask whether that is None.
+    Any other gets a warning only, as the program may just ask whether a variable or an entry is None.
     """
     if frame.f_code.co_filename.startswith(OURS):
         return
     advice = "a Future is always true, whatever its result: write 'if await …'"
-    if _follows_call(frame.f_code, frame.f_lasti):
+    method = _called_method(frame.f_code, frame.f_lasti)
+    if any(hasattr(maker, method) for maker in makers):
         raise TypeError(f"'await' is missing: {advice}")
     warnings.warn(f"'await' may be missing: {advice}, or compare with None", RuntimeWarning, stacklevel=3)
 
 
 @lru_cache(maxsize=256)
-def _follows_call(code: CodeType, offset: int) -> bool:
-    earlier = [step.opname for step in dis.get_instructions(code) if step.offset < offset]
-    return bool(earlier) and earlier[-1].startswith("CALL")
+def _called_method(code: CodeType, offset: int) -> str:
+    """The name of the method whose result the instruction at an offset takes; empty if it takes something else."""
+    *earlier, call = [step for step in dis.get_instructions(code) if step.offset < offset]
+
+    def start(step: dis.Instruction) -> object:
+        return step.positions and (step.positions.lineno, step.positions.col_offset)
+
+    names = [step.argval for step in earlier if step.opname in ("LOAD_METHOD", "LOAD_ATTR") and start(step) == start(call)]
+    return str(names[-1]) if names and call.opname.startswith("CALL") else ""
+
+
+def warn_of_loop(frame: FrameType, calls: int) -> None:
+    """Names the user's line that has made many calls at one simulated time."""
+    own = _users_frame(frame)
+    warnings.warn_explicit(f"{calls:,} calls so far at one simulated time; an endless loop needs 'await' with something "
+                           "that takes time, such as 'await node.sleep(1)'", RuntimeWarning, own.f_code.co_filename,
+                           own.f_lineno, registry=own.f_globals.setdefault("__warningregistry__", {}))
 
 
 def explained(error: BaseException) -> BaseException:

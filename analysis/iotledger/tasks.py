@@ -44,7 +44,7 @@ class Future(_core.Future, Generic[T]):
     def __bool__(self) -> bool:
         """Always true, which is never the answer that `if node.receive():` asks for."""
         if not isinstance(self, Task):
-            mistakes.check_truth_test(sys._getframe(1))
+            mistakes.check_truth_test(sys._getframe(1), (Participant, *Participant.__subclasses__()))
         return True
 
     def _abandon(self) -> None:
@@ -253,6 +253,8 @@ class Participant:
         self._instant = (now, calls, steps)
         if calls > MOST_AFTER_FAILURE and self._run.error() is not None:
             raise GeneratorExit  # which `except Exception` does not catch
+        if calls == 2 * MOST_AT_ONCE and steps <= MOST_AT_ONCE:  # long before it has taken the memory
+            mistakes.warn_of_loop(sys._getframe(1), calls)
         if steps > MOST_AT_ONCE or calls > MOST_CALLS_AT_ONCE:
             many = f"{MOST_AT_ONCE:,} steps" if steps > MOST_AT_ONCE else f"{MOST_CALLS_AT_ONCE:,} calls"
             text = (f"expected simulated time to pass, got {many} in a row that take none; "

@@ -134,6 +134,7 @@ def test_a_program_may_record_many_rows_at_one_time():
 
 @pytest.mark.parametrize("call", ["node.log('a')", "node.compute('1us')", "node.publish('a')", "node.subscribe('a')",
                                   "kept.append(node.sleep(1))", "node.receive()", "node.lost()"])
+@pytest.mark.filterwarnings("ignore:.*calls so far")
 def test_calls_that_wait_for_nothing_have_not_the_limit_of_steps(call, monkeypatch):
     monkeypatch.setattr(tasks, "MOST_AT_ONCE", 100)
     part, _ = load("async def part(node):\n kept = []\n await node.connected()\n"
@@ -175,3 +176,22 @@ def test_a_future_in_a_variable_may_be_tested_with_a_warning():
 
     assert [own.filename for own in warned if own.category is RuntimeWarning] == [__file__]
     assert result.devices["both"].tolist() == [1]
+
+
+def test_a_future_that_another_call_hands_out_gets_only_a_warning():
+    async def part(node):
+        pending = {"a": node.receive(1)}
+        node.record(kept=1 if pending.get("a") else 0)
+
+    with pytest.warns(RuntimeWarning, match="'await' may be missing"):
+        assert il.run(SMALL, devices={"meter": part}).devices["kept"].tolist() == [1]
+
+
+def test_a_loop_of_calls_is_named_long_before_it_is_stopped(monkeypatch):
+    monkeypatch.setattr(tasks, "MOST_AT_ONCE", 100)
+    part, line = load("async def part(node):\n await node.connected()\n for _ in range(1200): node.publish('a')  # here")
+
+    with pytest.warns(RuntimeWarning, match="an endless loop needs 'await'") as warned:
+        il.run({**SMALL, "devices": {"duration": "5s"}}, devices={"meter": part})
+
+    assert [(own.filename, own.lineno) for own in warned if own.category is RuntimeWarning] == [("mine.py", line)]
