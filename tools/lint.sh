@@ -10,18 +10,15 @@ lint_packages=(clang-format clang-tidy shellcheck flake8 mypy python3-typeshed) 
 
 # Says what is wrong with a file, in the folder of the sources.
 lint_file() { # lint_file FILE
-    local compile=(-std=c++17 -I"$build/include" -I"$build/proto" -Itest/support
-        -isystem "$("$python" -c 'import sysconfig; print(sysconfig.get_path("include"))')" '-DIOT_LEDGER_TEST_DIR="test"')
     case $1 in
-    bench/simgrid-round.cc) # only `bench peers` installs the headers that clang-tidy needs
-        clang-format --dry-run --Werror "$1" &&
-            { [[ ! -d /usr/include/simgrid ]] || clang-tidy --quiet "$1" -- -std=c++17 2>/dev/null; }
+    *.cc | *.h)
+        clang-format --dry-run --Werror "$1"
         ;;
-    *.cc)
-        clang-format --dry-run --Werror "$1" && clang-tidy --quiet "$1" -- "${compile[@]}" 2>/dev/null
-        ;;
-    *.h)
-        clang-format --dry-run --Werror "$1" # its source is checked with it
+    *.cxx)
+        # The analyzer follows fewer paths through a function than the 225,000 steps of its default.
+        clang-tidy --quiet --header-filter='\.cc$' "$1" -- -std=c++17 -I. -I"$build/include" -I"$build/proto" \
+            -Itest/support -isystem "$("$python" -c 'import sysconfig; print(sysconfig.get_path("include"))')" \
+            '-DIOT_LEDGER_TEST_DIR="test"' -Xclang -analyzer-config -Xclang max-nodes=20000 2>/dev/null
         ;;
     *.py)
         "$python" -m flake8 --max-line-length=120 "$1"
@@ -30,6 +27,22 @@ lint_file() { # lint_file FILE
         shellcheck --external-sources "$1"
         ;;
     esac
+}
+
+# Reading headers takes clang-tidy longer than most sources. So this writes a file that includes the sources of each
+# unity build, and one for each other source. The analyzer looks into included sources if the name has UnifiedSource.
+unify_sources() { # unify_sources FOLDER
+    local source unity
+    rm -rf -- "$1"
+    mkdir -p "$1"
+    cp .clang-tidy "$1"
+    for source in $(list_linted '*.cc'); do
+        # Only `bench peers` installs SimGrid's headers.
+        [[ $source != bench/simgrid-round.cc || -d /usr/include/simgrid ]] || continue
+        unity=$(grep -slF "$root/$source" "$build"/CMakeFiles/*/Unity/*.cxx | head -n 1) || true
+        unity=${unity:-$source}
+        echo "#include \"$source\" // NOLINT" >>"$1/UnifiedSource-$(basename -- "${unity%%.c[cx]*}").cxx"
+    done
 }
 
 # Checks the types of all sources in Python at once: for each by itself, mypy would read the whole package anew.
@@ -55,12 +68,14 @@ lint_case() { # lint_case FILE [COMMAND]
 test_lint() { # test_lint REPORT (without .xml)
     set_up "${lint_packages[@]}"
     build_targets iot-ledger-protos
+    unify_sources "$build/lint"
     local cases
     cases=$(
         export build python
         export -f lint_file lint_case
         lint_case types lint_types
-        list_linted '*.cc' '*.h' '*.py' '*.sh' iot-ledger .ci/run | xargs -P "$(nproc)" -I FILE bash -c 'lint_case FILE'
+        { ls -S "$build"/lint/*.cxx && list_linted '*.cc' '*.h' '*.py' '*.sh' iot-ledger .ci/run; } |
+            xargs -d '\n' -P "$(nproc)" -I FILE bash -c 'lint_case FILE'
     )
     echo "<testsuite>$cases</testsuite>" >"$1.xml"
     [[ $cases != *"<failure/>"* ]]

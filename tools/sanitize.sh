@@ -13,6 +13,12 @@ export ASAN_OPTIONS=${ASAN_OPTIONS-malloc_context_size=2:quarantine_size_mb=32}
 # The last two alter messages of whole runs.
 fuzzers=(mqtt-codec mqtt-broker mqtt-client scenario file message grpc raft key-verification ledger)
 
+# Tests that run only without sanitizers: they take long, by repeating what shorter ones do or by sending many packets.
+# shellcheck disable=SC2034 # run_part reads it
+not_sanitized=('*Safety.*' '*/FabricOrdererSeeds.*/'{1..9} '*/TcpLossyCloseTest.*/'{0,1,3,4}
+    'TcpLossTest.AReceiversWindowMayBe*' 'TcpLossTest.AQueueMayBe*' 'Platform.ADeviceServesInTwoConsortia'
+    'Simulation.PartsOnOneMachine*' 'MixedTransport.PacketsAndMessagesWait*' 'Streaming.RunsRepeatToTheByte')
+
 # shellcheck disable=SC2034 # build_targets reads the variables
 build_sanitized() { # build_sanitized TARGET...
     local build=$sanitized
