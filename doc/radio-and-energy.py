@@ -101,16 +101,16 @@ def comparisons() -> list[Comparison]:
         return (visit(profile, readings=2, payload=400).radio - visit(profile, payload=400).radio) / NRF9160_VOLTS
 
     return [
-        Comparison("ESP32 on Wi-Fi: connect by MQTT and publish", "1", "C", 8.4, 1e3 * plain.charge()),
-        Comparison("ESP32 on Wi-Fi: time that TLS adds (ECDSA)", "2", "s", 710, 1e3 * added),
-        Comparison("ESP32 on Wi-Fi: time that TLS adds (RSA)", "2", "s", 710, 1e3 * (with_rsa.seconds - plain.seconds)),
-        Comparison("ESP32 on Wi-Fi: current meanwhile", "3", "A", 120,
+        Comparison("ESP32 on Wi-Fi: MQTT connect and publish", "1", "C", 8.4, 1e3 * plain.charge()),
+        Comparison("ESP32 on Wi-Fi: time added by TLS (ECDSA)", "2", "s", 710, 1e3 * added),
+        Comparison("ESP32 on Wi-Fi: time added by TLS (RSA)", "2", "s", 710, 1e3 * (with_rsa.seconds - plain.seconds)),
+        Comparison("ESP32 on Wi-Fi: current during the handshake", "3", "A", 120,
                    1e3 * (secured.charge() - plain.charge()) / added),
-        Comparison("nRF9160 on LTE-M: a message and its answer", "4", "C", 108, 1e3 * message("lte-m")),
-        Comparison("nRF9160 on NB-IoT: a message and its answer", "4", "C", 102, 1e3 * message("nb-iot")),
-        Comparison("nRF9160 on LTE-M: connect by TLS 1.2 and ask", "5", "C", 205,
+        Comparison("nRF9160 on LTE-M: request and response", "4", "C", 108, 1e3 * message("lte-m")),
+        Comparison("nRF9160 on NB-IoT: request and response", "4", "C", 102, 1e3 * message("nb-iot")),
+        Comparison("nRF9160 on LTE-M: TLS 1.2 handshake and request", "5", "C", 205,
                    1e3 * visit("lte-m", "1.2").radio / NRF9160_VOLTS),
-        Comparison("nRF9160 on NB-IoT: connect by TLS 1.2 and ask", "5", "C", 368,
+        Comparison("nRF9160 on NB-IoT: TLS 1.2 handshake and request", "5", "C", 368,
                    1e3 * visit("nb-iot", "1.2").radio / NRF9160_VOLTS)]
 
 
@@ -141,7 +141,7 @@ def joules(value: float | None) -> str:
 
 def readings() -> list[str]:
     """The shipped scenario: a line for each profile."""
-    lines = ["link,mean latency,p99,radio for a reading,the same with TLS"]
+    lines = ["link,mean latency,p99,radio energy per reading,the same with TLS"]
     for profile in PROFILES:
         plain = reading(profile)
         lines.append(",".join([profile, human(plain.latency, "s"), human(plain.p99, "s"), joules(plain.radio),
@@ -151,14 +151,14 @@ def readings() -> list[str]:
 
 def listeners() -> list[str]:
     """What it costs to be reachable."""
-    return ["link,latency of the command,radio in that hour",
+    return ["link,command latency,radio energy in one hour",
             *(f'"``{link}``",{human(listener(link).latency, "s")},{joules(listener(link).radio)}'
               for link in LISTENERS)]
 
 
 def handshakes() -> list[str]:
     """What TLS 1.3 adds to a new connection."""
-    lines = ["link,first reading by TCP,by TLS,TLS adds for the processor,and for the radio"]
+    lines = ["link,first reading over TCP,over TLS,extra CPU energy,extra radio energy"]
     for profile in PROFILES:
         plain, secured = visit(profile), visit(profile, "1.3")
         lines.append(",".join([profile, human(plain.seconds, "s"), human(secured.seconds, "s"),
@@ -178,7 +178,7 @@ def links() -> list[str]:
 
 def published() -> list[str]:
     """The comparisons as a table."""
-    return ["what,source,published,simulated,ratio",
+    return ["measurement,source,published,simulated,ratio",
             *(f"{row.what},{row.source},{row.published:g} m{row.unit},{human(row.simulated, 'm' + row.unit)},"
               f"{row.simulated / row.published:.2f}" for row in comparisons())]
 
