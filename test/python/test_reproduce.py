@@ -126,10 +126,31 @@ def test_the_shipped_testbed_is_what_the_fit_writes(tmp_path):
     assert again.read_text(encoding="utf-8") == shipped
 
 
+def as_shown(cell):
+    """A cell such as "69.6 ms" in seconds, or "-6 %" in percent, to half a unit of its last digit."""
+    number, unit = cell.split(" ", 1)
+    scale = {"s": 1, "ms": 1e-3, "µs": 1e-6, "%": 1, "times as long": 100}[unit]
+    offset = -100 if unit == "times as long" else 0
+    decimals = len(number.partition(".")[2])
+    return pytest.approx(float(number) * scale + offset, abs=0.5 * 10 ** -decimals * scale)
+
+
+def assert_the_doc_shows(found):
+    """The page has the rows of comparison.csv: published values exactly, the others rounded."""
+    shown = pd.read_csv(io.StringIO(table_in("paper-mqtt.rst")))
+
+    assert len(shown) == len(found)
+    for page, row in zip(shown.itertuples(), found.itertuples()):
+        assert (page.Source, page.Quantity, f"{page.Devices} devices", "s") == (
+            row.source, row.item, row.condition, row.unit)
+        assert row.published == pytest.approx(as_shown(page.Published).expected), page
+        assert row.simulated == as_shown(page.Simulated), page
+        assert row.error_percent == as_shown(page.Error), page
+
+
 @pytest.mark.long
 def test_the_tables_in_the_doc_are_what_the_command_finds(tmp_path, capsys):
     assert cli.main(["reproduce", "mqtt", "--out", str(tmp_path)]) == 0
 
     assert "values within their limit" in capsys.readouterr().out
-    found = (tmp_path / "mqtt" / "comparison.csv").read_text(encoding="utf-8")
-    assert found == table_in("paper-mqtt.rst")
+    assert_the_doc_shows(pd.read_csv(tmp_path / "mqtt" / "comparison.csv"))
