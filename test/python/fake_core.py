@@ -106,7 +106,7 @@ class Scenario:
             raise ScenarioError(f"{where}: {key}: expected a number from 2, got '{value}'")
         place[last] = value
 
-    def set(self, key, yaml_text):
+    def set(self, key, yaml_text, source="--set"):
         """Sets a key to YAML text."""
         value = yaml.safe_load(yaml_text)
         if key == "sweep":
