@@ -2,7 +2,7 @@
 # relies on Fabric against forged, replayed and unauthorised transactions, and on revocation against devices
 # that somebody has taken over. It also relies on Fabric's Raft, which survives crashes, but not orderers that
 # lie. transactions.csv shows what each client saw, events.csv what each peer refused, and the terminal sums
-# both up. doc/fabric.rst (Attacks) says how each attack has to end, and why.
+# both up. doc/fabric-faults.rst (Attacks) says how each attack has to end, and why.
 name: fabric-attacks
 seed: 1
 
