@@ -88,14 +88,22 @@ def test_a_commit_event_may_overtake_the_acknowledgement_and_the_stages_still_ad
     assert found.loc[["a.endorse", "a.submit", "a.commit"], "mean"].sum() == pytest.approx(found.loc["a.latency", "mean"])
 
 
-def test_a_run_that_lasts_too_long_is_given_up(tmp_path):
+def test_a_run_whose_time_stands_still_does_not_end(tmp_path):
+    (tmp_path / "stuck.py").write_text("async def spin(node):\n    await node.sleep(1)\n    while True:\n        pass\n")
+    (tmp_path / "stuck.yaml").write_text("devices: {meter: {program: 'stuck:spin'}}", encoding="utf-8")
+
+    ending = trial.run(tmp_path / "stuck.yaml", tmp_path / "out", seconds=2)
+
+    assert ending.fault.startswith("does not end: in 4 s of CPU time")
+
+
+def test_a_run_that_advances_for_too_long_is_given_up_without_a_fault(tmp_path):
     path = tmp_path / "long.yaml"
-    path.write_text("keyVerification: {devices: 500, rounds: 1000}", encoding="utf-8")
+    path.write_text("{network: {fidelity: message}, traffic: {duration: 30d, publishers: {interval: 10ms}}}")
 
-    ending = trial.run(path, tmp_path / "out", seconds=0.3)
+    ending = trial.run(path, tmp_path / "out", seconds=2)
 
-    assert ending.code == worker.ENDLESS
-    assert ending.fault.startswith("does not end: in ")
+    assert (ending.code, ending.fault) == (worker.TOO_LARGE, "")
 
 
 def test_a_crash_is_a_fault_and_a_clear_message_is_none():

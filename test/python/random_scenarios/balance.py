@@ -46,7 +46,8 @@ def _check_rows(tables: Mapping[str, Rows]) -> Iterator[str]:
     counted = _count([row for row in tables["balance"] if row["group"] in groups and row["subscriber"]
                       and not row["subscriber"].startswith("attacker")], *columns)
     for key in sorted((listed - counted) + (counted - listed)):
-        has_no_rows = key[0] == "publisher" and key[1].startswith("gateway")  # it is no subscriber of `traffic`
+        # Gateways, with their shared subscription, are no subscribers of `traffic`.
+        has_no_rows = key[0] == "publisher" and key[1].startswith(("gateway", "$share/platform/"))
         if key[0] in ("publisher", "talker") and not has_no_rows:  # of the others, only a part has rows
             yield f"balance.csv: not as the rows of the messages: {counted[key]} against {listed[key]} of {key}"
 

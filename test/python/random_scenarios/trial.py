@@ -21,7 +21,7 @@ from iotledger.workers import tuned_environment
 
 from . import devices, results, worker
 
-CPU_SECONDS = 30  # in which each of the small scenarios ends, most of them in one
+CPU_SECONDS = 20  # half of what a scenario may take; most take one
 # glibc fills memory that is freed, and new memory otherwise (mallopt(3), M_PERTURB): what uses one
 # after, or the other before it has a value, crashes or comes to other results.
 PERTURBED = {"MALLOC_PERTURB_": "165", "GLIBC_TUNABLES": "glibc.malloc.tcache_count=0",
@@ -45,7 +45,7 @@ class Ending:
             return f"does not end: {self.text}"
         if self.code == worker.NO_MEMORY:
             return f"takes too much memory: {self.text}"
-        if self.code not in (worker.DONE, worker.NO_RESULT) or self.text.count("\n") > 1:
+        if self.code not in (worker.DONE, worker.NO_RESULT, worker.TOO_LARGE) or self.text.count("\n") > 1:
             return f"no clear message: {self.text}"
         return ""
 
@@ -66,6 +66,8 @@ def find_fault(text: str, thorough: bool, quick: bool = False) -> str:
         (folder / "scenario.yaml").write_text(text, encoding="utf-8")
         shutil.copy(devices.PROGRAMS, folder)
         ending = run(folder / "scenario.yaml", folder / "first", seconds)
+        if ending.code == worker.TOO_LARGE and not quick:
+            print(f"a scenario is too large to be judged: not finished {ending.text}", end="", flush=True)
         if ending.fault or ending.code != worker.DONE:
             return ending.fault
         facts = json.loads((folder / "first" / worker.FACTS).read_text(encoding="utf-8"))
@@ -73,6 +75,8 @@ def find_fault(text: str, thorough: bool, quick: bool = False) -> str:
         if fault or not thorough:
             return fault
         ending = run(folder / "scenario.yaml", folder / "again", 4 * seconds, recorded=True)
+        if ending.code == worker.TOO_LARGE:
+            return ""
         return (ending.fault or _compare(folder / "first", folder / "again") or
                 _find_fault_of_command(folder))
 

@@ -33,6 +33,7 @@ BOUNDS = {
     "hosts.*.speed": ("0.01", "100"),
     "hosts.*.cores": ("1", "64"),
     "mqtt.threads": ("1", "64"),
+    "mqtt.bridgedBrokers": ("0", "16"),
     "mqtt.maxPacketSize": ("0B", "1GB"),
     "keyVerification.devices": ("2", "12"),
     "keyVerification.payload": ("1B", "300KB"),

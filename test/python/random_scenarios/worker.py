@@ -23,11 +23,10 @@ from iotledger.script_objects import Objects
 from iotledger.session import Session
 from iotledger.traces import Traces
 
-DONE, NO_RESULT, ENDLESS, NO_MEMORY = 0, 10, 11, 12  # exit codes; 1 is an exception's
+DONE, NO_RESULT, ENDLESS, NO_MEMORY, TOO_LARGE = 0, 10, 11, 12, 13  # exit codes; 1 is an exception's
 FACTS = "facts.json"
 MEMORY = 1 << 20  # [KB] that none of the scenarios needs
-EXTENSIONS = 9  # a platform with large payloads, by packets, takes minutes
-LEAST_ADVANCE = 0.1  # [s] of simulated time that earn one
+LEAST_ADVANCE = 0.1  # [s] of simulated time
 ADDRESSES = 8 << 30  # [B] of memory that it may ask for, so that the machine has some left
 
 
@@ -100,19 +99,17 @@ def _peak() -> int:
 
 
 def _watch(seconds: float, done: threading.Event) -> None:
-    """Ends the process when it has worked, or waited, for too long.
+    """Ends the process after twice this CPU time.
 
-    Each further `seconds` of CPU time must be earned by advancing the simulated time, up to EXTENSIONS times.
+    A run whose simulated time still advances in the second half would end at its timeLimit: it is only too large.
     """
-    for turn in range(1, EXTENSIONS + 2):
+    for turn in (1, 2):
         reached, latest = _core.simulated_seconds(), time.monotonic() + 20 * seconds  # however busy the machine is
         while time.process_time() < turn * seconds and time.monotonic() < latest:
             if done.wait(0.1):
                 return
-        if _core.simulated_seconds() < reached + LEAST_ADVANCE:
-            break
-    print(f"in {turn * seconds:g} s of CPU time, at {_core.simulated_seconds():g} s", file=sys.stderr, flush=True)
-    os._exit(ENDLESS)
+    print(f"in {2 * seconds:g} s of CPU time, at {_core.simulated_seconds():g} s", file=sys.stderr, flush=True)
+    os._exit(TOO_LARGE if _core.simulated_seconds() >= reached + LEAST_ADVANCE else ENDLESS)
 
 
 if __name__ == "__main__":
