@@ -7,6 +7,7 @@ Prints the figures by which the structure is judged.
 Run after folders have changed: /usr/bin/python3 doc/architecture.py (needs the package graphviz).
 """
 
+import ast
 import functools
 import re
 import subprocess
@@ -47,6 +48,10 @@ LAYERS = [
 # The language, and all that describes, reads or checks a section.
 READING = (r"helper/(scenario|sections|workload/)|model/core/scenario-|.*/configtx-|.*/released-defaults|"
            r"helper/\w+/(.*-(keys|sections?|checks|spec)|policy-texts|host-placement|fabric-cost-profile)\.")
+# The packages of analysis/iotledger. A module imports only from its own and from earlier ones.
+PACKAGES = ["_base", "_store", "_figures", "_subjects", "_results", "_parts", "_runs", "_find", "_compare", "_serve",
+            "_bench", "_calibrate", "reproduce", "_commands"]
+PYTHON = ROOT / "analysis" / "iotledger"
 COLOURS = {"helper": "#efe3f5", "compatibility": "#eeeeee", "model/fabric": "#fbe8d3", "model/platform": "#fbe8d3", "model": "#dcebf7"}
 
 
@@ -76,6 +81,17 @@ def reach(start: Path, edges: dict[Path, set[Path]]) -> set[Path]:
     return found
 
 
+def imports_against_the_order() -> list[tuple[str, str]]:
+    """Returns each Python module that imports from a later package, with that package."""
+    found = []
+    for path in PYTHON.glob("*/*.py"):
+        for node in ast.walk(ast.parse(path.read_text("utf-8"))):
+            if isinstance(node, ast.ImportFrom) and node.level == 2:
+                used = {node.module.partition(".")[0]} if node.module else {alias.name for alias in node.names}
+                found += [(path.name, name) for name in used & set(PACKAGES[PACKAGES.index(path.parent.name):])]
+    return found
+
+
 def figures() -> dict[str, int]:
     """Returns the signs by which the structure is judged. A unit is a header with its source."""
     units: dict[Path, set[Path]] = {}
@@ -95,6 +111,8 @@ def figures() -> dict[str, int]:
                 bool({"fabric", "workload", "platform", "storage"} & set(path.relative_to(ROOT).parts)) for path in pulled),
             "lines that read scenarios, per key": count_lines(READING) // keys,
             "readers of YAML": sum("#include <yaml-cpp" in text for text in texts.values()),
+            "Python modules directly in the package": len(list(PYTHON.glob("*.py"))),
+            "Python imports against the order of packages": len(imports_against_the_order()),
             "lines in helper/": count_lines("helper/")}
 
 

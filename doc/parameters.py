@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Writes doc/parameters.rst, the tables of all keys and faults, and analysis/iotledger/described.py, from what the
+"""Writes doc/parameters.rst, the tables of all keys and faults, and analysis/iotledger/_base/described.py, from what the
 sections of scenarios say of themselves.
 
 Run after `./iot-ledger build`: PYTHONPATH=analysis /usr/bin/python3 doc/parameters.py
@@ -14,7 +14,7 @@ import iotledger as il
 from iotledger import _core
 
 TABLE = Path(__file__).with_name("parameters.rst")
-MODULE = Path(__file__).parents[1] / "analysis" / "iotledger" / "described.py"
+MODULE = Path(__file__).parents[1] / "analysis" / "iotledger" / "_base" / "described.py"
 HEAD = '''# Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only

@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 
 import iotledger as il
 import yaml
-from iotledger.text import human
+from iotledger._base.text import human
 
 PAGE = Path(__file__).with_name("radio-and-energy.rst")
 SCENARIO = Path(__file__).parents[1] / "scenarios" / "radio-and-energy.yaml"

@@ -9,7 +9,7 @@ Run after `./iot-ledger build`: PYTHONPATH=analysis /usr/bin/python3 doc/sequenc
 from pathlib import Path
 
 import iotledger as il
-from iotledger import sequence
+from iotledger._subjects import sequence
 
 DOC = Path(__file__).parent
 SCENARIOS = DOC.parent / "scenarios"

@@ -23,7 +23,7 @@ from typing import Mapping, Sequence
 
 import numpy as np
 
-from iotledger.places import PROFILES
+from iotledger._base.places import PROFILES
 from iotledger.reproduce import validation
 from iotledger.reproduce.validation_runs import MEASURED, Run, RunsError, read_runs
 

@@ -24,8 +24,8 @@ import sys
 import tempfile
 from pathlib import Path
 
-from iotledger.scenario import Scenario
-from iotledger.sweeps import sweep
+from iotledger._runs.scenario import Scenario
+from iotledger._runs.sweeps import sweep
 from iotledger.reproduce import mqtt
 
 import testbed_profile

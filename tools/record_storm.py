@@ -35,9 +35,9 @@ from collections import defaultdict
 from pathlib import Path
 from typing import Iterator, Sequence
 
-from iotledger.broker_calibration import CpuMeter, describe_machine
-from iotledger.broker_load import TIMEOUT, BrokerLoadError, Gate, packet, text
-from iotledger.mosquitto import ADDRESS, Mosquitto
+from iotledger._calibrate.broker_calibration import CpuMeter, describe_machine
+from iotledger._calibrate.broker_load import TIMEOUT, BrokerLoadError, Gate, packet, text
+from iotledger._calibrate.mosquitto import ADDRESS, Mosquitto
 from iotledger.reproduce.storm import CLIENTS, CROWD
 
 CONFIG = ("allow_anonymous true", "sys_interval 0", "connection_messages false", "set_tcp_nodelay true")

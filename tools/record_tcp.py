@@ -30,8 +30,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Iterator
 
-from iotledger.broker_load import packet, publish_packet, subscribe_packet, text
-from iotledger.mosquitto import find_program, package_version
+from iotledger._calibrate.broker_load import packet, publish_packet, subscribe_packet, text
+from iotledger._calibrate.mosquitto import find_program, package_version
 from iotledger.reproduce.tcp import (BUSY_CLIENTS, BUSY_SECONDS, BUSY_WINDOW, LARGE_CLIENTS, LARGE_MESSAGE,
                                      MESSAGE, SPARSE_CLIENTS, SPARSE_INTERVAL, SPARSE_SECONDS)
 

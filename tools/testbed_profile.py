@@ -10,8 +10,8 @@ from pathlib import Path
 
 import yaml
 
-from iotledger.merge import write_text
-from iotledger.places import PROFILES
+from iotledger._base.places import PROFILES
+from iotledger._results.merge import write_text
 
 PROFILE = PROFILES / "paper-mqtt-testbed.yaml"
 # Both texts name fit_mqtt.py by its released name. They are in the digest by which results know the profile.

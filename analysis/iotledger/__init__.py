@@ -16,9 +16,11 @@ and `World` (fault schedules).
 from __future__ import annotations
 
 import importlib
+import sys
 from typing import TYPE_CHECKING, Any
 
-from .places import DATA, VERSION
+from . import _moved
+from ._base.places import DATA, VERSION
 
 __version__ = VERSION
 
@@ -26,6 +28,7 @@ __version__ = VERSION
 _BUILT = DATA / "build" / "python" / "iotledger"
 if _BUILT.is_dir():
     __path__.append(str(_BUILT))
+sys.meta_path.insert(0, _moved.Finder())  # first: an installation may still have the files of an earlier release
 
 __all__ = [
     "Ack", "Comparison", "Crashed", "Future", "Limit", "Load", "Message", "Node", "Participant", "Refused", "Reply",
@@ -34,42 +37,44 @@ __all__ = [
 ]
 
 if TYPE_CHECKING:
+    from ._compare.comparison import Comparison, compare
     from ._core import RunError, ScenarioError, schema
-    from .answers import Ack, Message, Refused, Reply, Transaction, Verdict
-    from .chaincode import State
-    from .comparison import Comparison, compare
-    from .limits import Limit, find
-    from .listeners import Trace, trace_sources
-    from .node import Node
-    from .parts import Load, Request
-    from .result import Result
-    from .scenario import Scenario
-    from .single import Simulation, run
-    from .sweeps import SweepError, sweep
-    from .tasks import Crashed, Future, Participant, Task
-    from .verifier import Verifier
-    from .world import World
+    from ._find.limits import Limit, find
+    from ._parts.answers import Ack, Message, Refused, Reply, Transaction, Verdict
+    from ._parts.chaincode import State
+    from ._parts.listeners import Trace, trace_sources
+    from ._parts.node import Node
+    from ._parts.parts import Load, Request
+    from ._parts.tasks import Crashed, Future, Participant, Task
+    from ._parts.verifier import Verifier
+    from ._parts.world import World
+    from ._results.result import Result
+    from ._runs.scenario import Scenario
+    from ._runs.single import Simulation, run
+    from ._runs.sweeps import SweepError, sweep
 else:
     # Loaded when first used: a worker process needs none of the frames, a report no simulator.
     _PUBLIC = {name: module for module, names in {
         "_core": "RunError ScenarioError schema",
-        "answers": "Ack Message Refused Reply Transaction Verdict",
-        "chaincode": "State",
-        "comparison": "Comparison compare",
-        "limits": "Limit find",
-        "listeners": "Trace trace_sources",
-        "node": "Node",
-        "parts": "Load Request",
-        "result": "Result",
-        "scenario": "Scenario",
-        "single": "Simulation run",
-        "sweeps": "SweepError sweep",
-        "tasks": "Crashed Future Participant Task",
-        "verifier": "Verifier",
-        "world": "World",
+        "_parts.answers": "Ack Message Refused Reply Transaction Verdict",
+        "_parts.chaincode": "State",
+        "_compare.comparison": "Comparison compare",
+        "_find.limits": "Limit find",
+        "_parts.listeners": "Trace trace_sources",
+        "_parts.node": "Node",
+        "_parts.parts": "Load Request",
+        "_results.result": "Result",
+        "_runs.scenario": "Scenario",
+        "_runs.single": "Simulation run",
+        "_runs.sweeps": "SweepError sweep",
+        "_parts.tasks": "Crashed Future Participant Task",
+        "_parts.verifier": "Verifier",
+        "_parts.world": "World",
     }.items() for name in names.split()}
 
     def __getattr__(name: str) -> Any:
+        if f"{__name__}.{name}" in _moved.PATHS:
+            return importlib.import_module(f"{__name__}.{name}")
         if name not in _PUBLIC:
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
         value = getattr(importlib.import_module(f".{_PUBLIC[name]}", __name__), name)

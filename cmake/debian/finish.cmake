@@ -12,10 +12,10 @@ list(TRANSFORM compiled REPLACE "/[^/]*$" "")
 file(REMOVE_RECURSE ${compiled} "${documents}/LICENSE" "${documents}/LICENSE-OpenSSL-exception")
 
 file(READ "${sources}/LICENSE-OpenSSL-exception" exception)
-file(READ "${sources}/analysis/iotledger/plotly/LICENSE" plotly)
+file(READ "${sources}/analysis/iotledger/_figures/plotly/LICENSE" plotly)
 string(REPLACE "file LICENSE" "/usr/share/common-licenses/GPL-2" exception "${exception}")
 file(WRITE "${documents}/copyright" "Copyright (c) 2026 The iot-ledger authors\n\n${exception}\n"
-                                    "The folder iotledger/plotly has plotly.js, under this license:\n\n${plotly}"
+                                    "The folder iotledger/_figures/plotly has plotly.js, under this license:\n\n${plotly}"
 )
 
 string(TIMESTAMP date "%a, %d %b %Y %H:%M:%S +0000" UTC)

@@ -20,7 +20,7 @@ import time
 import packets
 from conversation import CONNECT, DROP, SEND, WAIT, Conversation, Step, exactly
 
-from iotledger.mosquitto import ADDRESS, Mosquitto
+from iotledger._calibrate.mosquitto import ADDRESS, Mosquitto
 
 TIMEOUT = 20.0  # [s] without the answer that must come
 SPARE_TURNS = 3

@@ -16,7 +16,7 @@ from conversation import RECORDED, Conversation, write
 from player import play
 from script import conversations
 
-from iotledger.mosquitto import package_version
+from iotledger._calibrate.mosquitto import package_version
 
 AT_A_TIME = 12  # most of the time is spent waiting
 

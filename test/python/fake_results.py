@@ -6,9 +6,10 @@
 import itertools
 
 import yaml
-from iotledger import manifest, merge
-from iotledger.points import Point
-from iotledger.result import Result
+from iotledger._base.points import Point
+from iotledger._results import merge
+from iotledger._results.result import Result
+from iotledger._store import manifest
 
 HEADS = {
     "publishes": "run,node,group,topic,qos,bytes,start_s,latency_s,outcome",

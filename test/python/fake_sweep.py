@@ -12,8 +12,10 @@ from pathlib import Path
 import fake_core
 import pytest
 import yaml
-from iotledger import manifest, merge, report, sweeps
-from iotledger.tables import Tables
+from iotledger._results import merge, report
+from iotledger._runs import sweeps
+from iotledger._store import manifest
+from iotledger._store.tables import Tables
 
 RUN_POINT = "fake_point:run_point"
 HERE = str(Path(__file__).resolve().parent)
@@ -32,7 +34,7 @@ sweep:
 def fake():
     """Puts the fake in the simulator's place, here and in worker processes."""
     import iotledger
-    from iotledger import manifest
+    from iotledger._store import manifest
 
     known = set(sys.modules)
     with pytest.MonkeyPatch.context() as patch:
@@ -46,7 +48,8 @@ def fake():
     for name in set(sys.modules) - known:  # they may hold on to the fake
         if name.startswith("iotledger."):
             del sys.modules[name]
-            vars(iotledger).pop(name.partition(".")[2], None)
+            package, _, module = name.rpartition(".")
+            vars(sys.modules.get(package, iotledger)).pop(module, None)
     for name in iotledger.__all__:  # looked up when first used
         vars(iotledger).pop(name, None)
     manifest.program_digest.cache_clear()
@@ -61,7 +64,7 @@ def swept_once(fake, tmp_path_factory):
 @pytest.fixture
 def quick(monkeypatch):
     """Leaves out the summary, the report and the plots, which take most of a small sweep's time."""
-    monkeypatch.setattr("iotledger.report.build", lambda out, points, *_: Tables(out, points))
+    monkeypatch.setattr("iotledger._results.report.build", lambda out, points, *_: Tables(out, points))
 
 
 def load(folder, text):

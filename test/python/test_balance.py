@@ -9,10 +9,13 @@ import re
 import iotledger as il
 import pandas
 import pytest
-from iotledger import cli, failures, limit_condition, merge
-from iotledger.balance import show
-from iotledger.limit_outcome import Outcome
-from iotledger.tables import Tables
+from iotledger import cli
+from iotledger._find import limit_condition
+from iotledger._find.limit_outcome import Outcome
+from iotledger._results import merge
+from iotledger._store.tables import Tables
+from iotledger._subjects import failures
+from iotledger._subjects.balance import show
 
 from random_scenarios import balance, trial
 

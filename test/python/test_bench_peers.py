@@ -8,7 +8,8 @@ import sys
 
 import pytest
 
-from iotledger import bench_peers, bench_scale, cli
+from iotledger import cli
+from iotledger._bench import bench_peers, bench_scale
 
 ROUND = """
 devices = int(options["devices"])

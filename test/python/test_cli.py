@@ -19,10 +19,12 @@ import pandas
 import pytest
 from fake_sweep import ANALYSIS, HERE, RUN_POINT, TWO_AXES, digests, fake  # noqa: F401
 from fake_sweep import make_older, quick, stamps  # noqa: F401
-from iotledger import bench, bench_answer, bench_ledger, bench_scale, cli, failures
-from iotledger.points import Point
-from iotledger.result import Result
-from iotledger.tables import Tables
+from iotledger import cli
+from iotledger._base.points import Point
+from iotledger._bench import bench, bench_answer, bench_ledger, bench_scale
+from iotledger._results.result import Result
+from iotledger._store.tables import Tables
+from iotledger._subjects import failures
 
 # The command line with the fake simulator, in a process of its own. It heeds interrupts, which a shell
 # has ignored in what it starts in the background, and hangups, which nohup has.
@@ -64,7 +66,7 @@ def test_run_shows_a_summary_and_says_where_results_are(scenario, capfd):
 
 
 def test_settings_and_seed_reach_the_run(quick, scenario, monkeypatch):
-    monkeypatch.setattr(cli, "_answer", lambda tables: None)
+    monkeypatch.setattr("iotledger._results.report.print_summary", lambda tables: None)
     assert call("run", scenario, "--set", "keyVerification.rounds=7", "--seed", 5, "--out",
                 "mine") == 0
     manifest = json.loads(Path("mine/0001-devices=3,delay=0ms/run1/manifest.json").read_text(
@@ -112,7 +114,7 @@ def test_too_little_memory_is_one_line_and_exit_code_1(scenario, capfd, monkeypa
 
 
 def test_warnings_are_said_once_and_kept_in_the_manifests(quick, scenario, monkeypatch, capfd):
-    monkeypatch.setattr(cli, "_answer", lambda tables: None)
+    monkeypatch.setattr("iotledger._results.report.print_summary", lambda tables: None)
     assert call("run", scenario, "--set", "test.warnings=['b.yaml:3: trim: no effect']") == 0
     said = capfd.readouterr().err.splitlines()
     assert said.count("warning: b.yaml:3: trim: no effect") == 1
@@ -122,7 +124,7 @@ def test_warnings_are_said_once_and_kept_in_the_manifests(quick, scenario, monke
 
 
 def test_what_runs_warn_of_is_said_once_after_them(quick, scenario, monkeypatch, capfd):
-    monkeypatch.setattr(cli, "_answer", lambda tables: None)
+    monkeypatch.setattr("iotledger._results.report.print_summary", lambda tables: None)
     assert call("run", scenario, "--set", "test.missed=['faults: no crash at 9s']") == 0
     assert capfd.readouterr().err.splitlines()[-1] == "warning: faults: no crash at 9s"
 
@@ -134,7 +136,7 @@ def test_a_node_that_is_not_there_is_not_recorded_in_silence(scenario, capfd):
 
 
 def test_what_is_to_be_recorded_decides_which_runs_are_made_anew(quick, scenario, monkeypatch):
-    monkeypatch.setattr(cli, "_answer", lambda tables: None)
+    monkeypatch.setattr("iotledger._results.report.print_summary", lambda tables: None)
     folder = Path("results/fake-sweep")
     command = ["run", scenario, "--set", "sweep.repetitions=1"]
     assert call(*command) == 0
@@ -190,7 +192,7 @@ def test_results_of_another_scenario_are_replaced_only_when_asked(scenario, capf
 
 def test_runs_of_another_build_are_named_and_stay_when_asked(quick, tmp_path, monkeypatch, capfd):
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(cli, "_answer", lambda tables: None)
+    monkeypatch.setattr("iotledger._results.report.print_summary", lambda tables: None)
     Path("one.yaml").write_text("name: one\n", encoding="utf-8")
     assert call("run", "one.yaml") == 0
     make_older(Path("results/one"), lambda scenario: None)
@@ -227,7 +229,7 @@ def test_a_full_disk_is_one_line_and_leaves_nothing_half_made(scenario, capfd, m
         (out / "summary.csv").touch()
         raise OSError(errno.ENOSPC, "No space left on device")
 
-    monkeypatch.setattr("iotledger.report.build", build)
+    monkeypatch.setattr("iotledger._results.report.build", build)
     assert call("run", scenario) == 1
     assert capfd.readouterr().err.splitlines()[-1] == (
         "iot-ledger: results/fake-sweep: No space left on device")

@@ -6,8 +6,9 @@
 import csv
 
 import pytest
-from iotledger import Result, columns, manifest, parquet
-from iotledger.manifest import ResultError
+from iotledger import Result
+from iotledger._store import columns, manifest, parquet
+from iotledger._store.manifest import ResultError
 
 NAMES = ["007", "NA", "1.50", "1e5", "null", "None", "", "plant/1"]
 

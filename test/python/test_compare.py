@@ -12,10 +12,13 @@ import iotledger as il
 import pandas
 import pytest
 from fake_results import published, write_run, write_sweep
-from iotledger import cli, parquet, ratios, report
-from iotledger.manifest import ResultError
-from iotledger.ratios import Mean
-from iotledger.tables import Tables
+from iotledger import cli
+from iotledger._compare import ratios
+from iotledger._compare.ratios import Mean
+from iotledger._results import report
+from iotledger._store import parquet
+from iotledger._store.manifest import ResultError
+from iotledger._store.tables import Tables
 
 RELEASED = sorted((Path(__file__).resolve().parents[1] / "released").glob("*/stored.tar.xz"))
 LATENCY = "sensor.publish.latency"

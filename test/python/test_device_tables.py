@@ -9,8 +9,10 @@ import re
 
 import pytest
 from fake_results import published, write_run, write_sweep
-from iotledger import failures, parquet, report, summary, tables
-from iotledger.manifest import ResultError
+from iotledger._results import report, summary
+from iotledger._store import parquet, tables
+from iotledger._store.manifest import ResultError
+from iotledger._subjects import failures
 from pandas.testing import assert_frame_equal
 
 COLUMNS = "reading,wait_s,size_bytes,state,id,target,note_s"

@@ -83,6 +83,8 @@ def test_the_structure_keeps_its_limits():
     assert figures["headers that mqtt-part.h pulls in"] < 50
     assert figures["of them about ledger, platform, storage"] == 0
     assert figures["readers of YAML"] == 1
+    assert figures["Python modules directly in the package"] <= 5
+    assert figures["Python imports against the order of packages"] == 0
 
 
 def test_the_language_and_the_run_name_no_section():

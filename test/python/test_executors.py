@@ -17,8 +17,8 @@ from dataclasses import replace
 import pytest
 from fake_sweep import HERE, RUN_POINT, TWO_AXES, digests, fake, load, quick  # noqa: F401
 from fake_sweep import run_sweep, stamps, swept_once  # noqa: F401
-from iotledger import executors, sweeps
-from iotledger.workers import run_in_process
+from iotledger._runs import executors, sweeps
+from iotledger._runs.workers import run_in_process
 from test_cli import PROGRAM
 
 LIMIT = 60  # seconds until something that was started is there

@@ -4,10 +4,10 @@
 """What is told of what failed, and when nothing worked, by hand-made tables."""
 
 import pytest
-from iotledger import failures
-from iotledger.measures import REQUEST_STEPS
-from iotledger.points import Point
-from iotledger.tables import Tables
+from iotledger._base.points import Point
+from iotledger._store.measures import REQUEST_STEPS
+from iotledger._store.tables import Tables
+from iotledger._subjects import failures
 
 HEADS = {"telemetry": "publisher,sent_s,latency_s,outcome",
          "requests": f"application,start_s,{','.join(REQUEST_STEPS.values())},latency_s,outcome,code",

@@ -7,7 +7,8 @@ from pathlib import Path
 
 import iotledger as il
 import pytest
-from iotledger import cli, progress
+from iotledger import cli
+from iotledger._base import progress
 from iotledger.reproduce import fidelity
 
 SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"

@@ -9,7 +9,10 @@ import signal
 import pandas as pd
 import pytest
 from fake_results import published, write_sweep
-from iotledger import cli, columns, interrupts, merge, parquet, tables
+from iotledger import cli
+from iotledger._base import interrupts
+from iotledger._results import merge
+from iotledger._store import columns, parquet, tables
 
 
 class Interrupted(io.BytesIO):

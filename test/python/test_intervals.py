@@ -6,8 +6,10 @@
 import iotledger as il
 import numpy as np
 import pytest
-from iotledger import cli, quantities, ratios
-from iotledger.ratios import Mean
+from iotledger import cli
+from iotledger._base import quantities
+from iotledger._compare import ratios
+from iotledger._compare.ratios import Mean
 
 INTERVAL = 0.1  # [s] between Poisson arrivals, on average
 QUEUE = {"network": {"fidelity": "message", "link": {"rate": "100kbps", "delay": "10ms"}},

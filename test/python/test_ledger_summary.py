@@ -7,8 +7,9 @@ import math
 
 import fake_ledger
 import pytest
-from iotledger import attacks, failover, rounds, summary
-from iotledger.tables import Tables
+from iotledger._results import summary
+from iotledger._store.tables import Tables
+from iotledger._subjects import attacks, failover, rounds
 
 
 def write_result(folder, transactions, caliper, blocks=(), resources=(), events=()):

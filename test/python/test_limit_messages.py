@@ -5,7 +5,8 @@
 
 import iotledger as il
 import pytest
-from iotledger import cli, limit_cost
+from iotledger import cli
+from iotledger._find import limit_cost
 from test_limit_trials import site, variants
 
 RATE, LOSS = "network.links[0].rate", "loss < 1%"

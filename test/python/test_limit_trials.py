@@ -8,8 +8,9 @@ import random
 
 import iotledger as il
 import pytest
-from iotledger import limit_condition, limit_cost, limit_scenario, limit_trial, limits, progress
-from iotledger.limit_key import Key
+from iotledger._base import progress
+from iotledger._find import limit_condition, limit_cost, limit_scenario, limit_trial, limits
+from iotledger._find.limit_key import Key
 from test_limits import COUNT, WORK, ledger, plant
 
 SENSORS = {"count": 200, "topic": "plant/{node}", "payload": "500B", "interval": "1s"}

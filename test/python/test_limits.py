@@ -8,8 +8,8 @@ import random
 
 import iotledger as il
 import pytest
-from iotledger import limit_condition, limit_search
-from iotledger.limit_key import Key
+from iotledger._find import limit_condition, limit_search
+from iotledger._find.limit_key import Key
 from test_doc import ROOT
 from test_own_code import command
 

@@ -14,8 +14,11 @@ import iotledger as il
 import numpy as np
 import pandas as pd
 import pytest
-from iotledger import _core, points, resources, values
-from iotledger.tables import Tables
+from iotledger import _core
+from iotledger._base import points
+from iotledger._parts import values
+from iotledger._store.tables import Tables
+from iotledger._subjects import resources
 
 DAY = 86400
 LEDGER = "fabric: { orderers: 1 }\nresults: { interval: 1h }\n"

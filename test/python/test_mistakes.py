@@ -10,7 +10,7 @@ from time import sleep
 
 import iotledger as il
 import pytest
-from iotledger import tasks
+from iotledger._parts import tasks
 from test_own_code import SMALL, command
 
 HEAD = """\

@@ -15,7 +15,7 @@ import conversation  # noqa: E402
 import packets  # noqa: E402
 import player  # noqa: E402
 import scripts  # noqa: E402, F401: its modules register themselves
-from iotledger import mosquitto  # noqa: E402
+from iotledger._calibrate import mosquitto  # noqa: E402
 from script import conversations  # noqa: E402
 
 FILES = sorted(conversation.RECORDED.glob("*.txt"), key=lambda path: path.stem)

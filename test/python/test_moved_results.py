@@ -13,8 +13,11 @@ from pathlib import Path
 import iotledger as il
 import pytest
 from fake_sweep import make_older
-from iotledger import cli, inputs, manifest, merge, report, sweeps
-from iotledger.tables import Tables
+from iotledger import cli
+from iotledger._results import merge, report
+from iotledger._runs import sweeps
+from iotledger._store import inputs, manifest
+from iotledger._store.tables import Tables
 
 ROOT = Path(__file__).resolve().parents[2]
 pytestmark = pytest.mark.filterwarnings("error::UserWarning")  # such as that runs are of another build

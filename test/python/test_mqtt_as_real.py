@@ -7,7 +7,7 @@ import collections
 
 import iotledger as il
 import pytest
-from iotledger import reconnects
+from iotledger._subjects import reconnects
 
 both_fidelities = pytest.mark.parametrize("fidelity", ["message", "packet"])
 both_versions = pytest.mark.parametrize("version", [4, 5])

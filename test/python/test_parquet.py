@@ -7,8 +7,9 @@ from pathlib import Path
 
 import pytest
 from fake_sweep import RUN_POINT, TWO_AXES, fake, stamps  # noqa: F401
-from iotledger import cli, parquet
-from iotledger.manifest import ResultError
+from iotledger import cli
+from iotledger._store import parquet
+from iotledger._store.manifest import ResultError
 from pandas.testing import assert_frame_equal
 
 LEDGER = """

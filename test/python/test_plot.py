@@ -16,9 +16,9 @@ import matplotlib
 import pandas
 import pytest
 from fake_results import published, write_run, write_sweep
-from iotledger import report
-from iotledger.result import Result
-from iotledger.tables import Tables
+from iotledger._results import report
+from iotledger._results.result import Result
+from iotledger._store.tables import Tables
 from matplotlib.backends.backend_pdf import PdfPages
 from matplotlib.figure import Figure
 

@@ -12,8 +12,9 @@ import numpy as np
 import pandas as pd
 import pytest
 from fake_results import published, write_sweep
-from iotledger import devices, load, plots, report_figures
-from iotledger.quantities import Quantity
+from iotledger._base.quantities import Quantity
+from iotledger._figures import plots, report_figures
+from iotledger._subjects import devices, load
 from matplotlib.text import Text
 
 LABELS = ["pay_$5_or_$10", "_a\\$b$^$"]

@@ -12,9 +12,11 @@ import iotledger as il
 import pandas
 import pytest
 import yaml
-from iotledger import cli, handshakes, summary
-from iotledger.points import Point
-from iotledger.tables import Tables
+from iotledger import cli
+from iotledger._base.points import Point
+from iotledger._results import summary
+from iotledger._store.tables import Tables
+from iotledger._subjects import handshakes
 
 ROOT = Path(__file__).resolve().parents[2]
 HANDSHAKES = pandas.read_csv(ROOT / "test" / "openssl" / "handshakes.csv", comment="#")

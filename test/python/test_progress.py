@@ -6,7 +6,7 @@
 import io
 import sys
 
-from iotledger import progress
+from iotledger._base import progress
 
 
 def show(shown):

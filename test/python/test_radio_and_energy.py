@@ -9,7 +9,9 @@ from pathlib import Path
 import iotledger as il
 import pytest
 import yaml
-from iotledger import cli, summary, tables
+from iotledger import cli
+from iotledger._results import summary
+from iotledger._store import tables
 from test_doc import load
 
 ROOT = Path(__file__).resolve().parents[2]

@@ -9,10 +9,11 @@ import iotledger as il
 import numpy as np
 import pandas
 import pytest
-from iotledger import reconnects, report
-from iotledger.points import Point
+from iotledger._base.points import Point
+from iotledger._results import report
+from iotledger._subjects import reconnects
 from iotledger.reproduce import storm
-from iotledger.tables import Tables
+from iotledger._store.tables import Tables
 
 DELAY = 0.005  # [s] of every client's link
 BACK = 1 + 5 * DELAY  # [s] the reset, mqtt.reconnectDelay, SYN and its answer, CONNECT and CONNACK

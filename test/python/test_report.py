@@ -14,9 +14,12 @@ import pandas
 import pytest
 from fake_sweep import build_report, digests, fake, quick, run_sweep, swept_once  # noqa: F401
 from fake_sweep import tables_of
-from iotledger import figures, merge, points, report, report_figures, report_page, resources, summary
-from iotledger.tables import Tables
-from iotledger.text import with_prefix
+from iotledger._base import points
+from iotledger._base.text import with_prefix
+from iotledger._figures import figures, report_figures, report_page
+from iotledger._results import merge, report, summary
+from iotledger._store.tables import Tables
+from iotledger._subjects import resources
 
 
 class Page(HTMLParser):

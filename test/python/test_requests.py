@@ -8,9 +8,10 @@ import re
 import iotledger as il
 import pandas
 import pytest
-from iotledger import figures, report, report_figures, summary
-from iotledger.points import Point
-from iotledger.tables import REQUEST_STEPS, Tables
+from iotledger._base.points import Point
+from iotledger._figures import figures, report_figures
+from iotledger._results import report, summary
+from iotledger._store.tables import REQUEST_STEPS, Tables
 
 COUNT = len(REQUEST_STEPS)
 TOTAL = COUNT * (COUNT + 1) / 2  # [s] of steps that take 1, 2, … s

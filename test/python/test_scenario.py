@@ -11,7 +11,7 @@ import iotledger as il
 import numpy
 import pytest
 import yaml
-from iotledger import folders, manifest
+from iotledger._store import folders, manifest
 
 SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
 SMALL = """

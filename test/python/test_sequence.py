@@ -12,8 +12,9 @@ from xml.etree import ElementTree
 import iotledger as il
 import pandas as pd
 import pytest
-from iotledger import points, sequence
-from iotledger.tables import Tables
+from iotledger._base import points
+from iotledger._store.tables import Tables
+from iotledger._subjects import sequence
 from test_pcap import quickstart, same_rows, tshark
 
 SVG = "{http://www.w3.org/2000/svg}"

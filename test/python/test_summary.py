@@ -13,8 +13,11 @@ import fake_ledger
 import pandas
 import pytest
 from fake_sweep import fake, swept_once  # noqa: F401
-from iotledger import failures, operations, quantities, report, summary, tables, text
-from iotledger.tables import Tables
+from iotledger._base import quantities, text
+from iotledger._results import report, summary
+from iotledger._store import tables
+from iotledger._store.tables import Tables
+from iotledger._subjects import failures, operations
 
 HEAD = ("point,run,operation,source,target,start_s,end_s,devices,latency_s,outcome,keygen_s,crypto_s,"
         "network_s,broker_s,device_s,bytes\n")

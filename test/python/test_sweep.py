@@ -14,9 +14,12 @@ import pandas
 import pytest
 from fake_sweep import RUN_POINT, TWO_AXES, digests, fake, load, quick, swept_once  # noqa: F401
 from fake_sweep import make_older, run_sweep, stamps
-from iotledger import manifest, merge, points, progress, stored, sweeps
-from iotledger.progress import TimeLeft
-from iotledger.result import Result
+from iotledger._base import points, progress
+from iotledger._base.progress import TimeLeft
+from iotledger._results import merge
+from iotledger._results.result import Result
+from iotledger._runs import sweeps
+from iotledger._store import manifest, stored
 
 
 def test_every_combination_is_a_point_the_last_axis_fastest(tmp_path):

@@ -9,7 +9,7 @@ import iotledger as il
 import pandas
 import pytest
 import yaml
-from iotledger import stored
+from iotledger._store import stored
 
 SCENARIO = """
 name: small

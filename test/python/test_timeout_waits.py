@@ -5,7 +5,9 @@
 
 import iotledger as il
 import pytest
-from iotledger import energy, summary, tables
+from iotledger._results import summary
+from iotledger._store import tables
+from iotledger._subjects import energy
 
 BOARD = {"profile": "esp32", "power": {"idle": "30uW", "busy": "10mW"}}
 SERVER = {"power": {"idle": "40W", "busy": "100W"}}

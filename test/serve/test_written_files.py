@@ -8,7 +8,7 @@ import resource
 import shutil
 import signal
 
-from iotledger.serving import Serving
+from iotledger._serve.serving import Serving
 from served import Client, Served, packet, text
 
 SCENARIO = "network: { fidelity: message }\ntraffic: { duration: 10min, publishers: { count: 2, interval: 100ms } }\n"

@@ -14,8 +14,8 @@ import pandas as pd
 from rich.console import Console
 from rich.table import Table
 
-from ..merge import write_text
-from ..text import human
+from .._base.text import human
+from .._results.merge import write_text
 
 COLUMNS = ("source", "item", "condition", "unit", "published", "simulated", "error_percent",
            "holds")

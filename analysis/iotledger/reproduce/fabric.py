@@ -14,8 +14,8 @@ from typing import IO, Sequence
 from rich.console import Console
 from rich.table import Table
 
-from .. import sweeps
-from ..progress import for_stream
+from .._base.progress import for_stream
+from .._runs import sweeps
 from . import fabric_page, fabric_runs
 from .comparison import Finding, write_csv
 from .fabric_rules import compare, read_published

@@ -10,10 +10,10 @@ from typing import Any, Iterator, Sequence
 
 import pandas as pd
 
-from .. import report_page
-from ..figures import CURVE_COLOURS
-from ..report_figures import AXIS, Figure, layout, shortened, title
-from ..report_page import Card, Section, Table
+from .._figures import report_page
+from .._figures.figures import CURVE_COLOURS
+from .._figures.report_figures import AXIS, Figure, layout, shortened, title
+from .._figures.report_page import Card, Section, Table
 from .comparison import Finding
 from .fabric_rules import CONDITIONS, READ, WRITE
 from .fabric_runs import BASE, MANY, READS, SCENARIO, SINGLE_READS, WRITES, Measured, to_number

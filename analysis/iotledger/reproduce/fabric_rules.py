@@ -16,7 +16,7 @@ from typing import Any, Callable, NamedTuple, Sequence
 import numpy as np
 import pandas as pd
 
-from ..text import rounded
+from .._base.text import rounded
 from .comparison import Finding
 from .fabric_runs import (BASE, BATCHES, KEYS, MANY, SINGLE_READS, TIMEOUTS, WRITES, Measured,
                           to_number)

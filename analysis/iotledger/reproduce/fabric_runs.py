@@ -13,9 +13,9 @@ import numpy as np
 import pandas as pd
 import yaml
 
-from ..places import SCENARIOS
-from ..points import Point, expected_seconds, parse_quantity
-from ..scenario import Scenario
+from .._base.places import SCENARIOS
+from .._base.points import Point, expected_seconds, parse_quantity
+from .._runs.scenario import Scenario
 
 SCENARIO = SCENARIOS / "fabric-testbed.yaml"
 

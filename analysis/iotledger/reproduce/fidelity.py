@@ -17,13 +17,14 @@ import pandas as pd
 from rich.console import Console
 from rich.table import Table
 
-from .. import manifest, sweeps
-from ..merge import write_text
-from ..places import SCENARIOS
-from ..points import Point, expected_seconds
-from ..progress import for_stream
-from ..quantities import half_width, mean_of
-from ..scenario import Scenario
+from .._base.places import SCENARIOS
+from .._base.points import Point, expected_seconds
+from .._base.progress import for_stream
+from .._base.quantities import half_width, mean_of
+from .._results.merge import write_text
+from .._runs import sweeps
+from .._runs.scenario import Scenario
+from .._store import manifest
 
 FIDELITIES = ("packet", "message")
 LATENCY_PERCENT = 5.0  # limit of the mean and of the 95th percentile, beyond chance

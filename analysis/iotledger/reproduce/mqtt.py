@@ -14,11 +14,11 @@ from pathlib import Path
 
 import pandas as pd
 
-from .. import sweeps
-from ..places import SCENARIOS
-from ..progress import for_stream
-from ..result import Result
-from ..scenario import Scenario
+from .._base.places import SCENARIOS
+from .._base.progress import for_stream
+from .._results.result import Result
+from .._runs import sweeps
+from .._runs.scenario import Scenario
 from . import mqtt_plot
 from .comparison import Comparison, print_table, write_csv
 

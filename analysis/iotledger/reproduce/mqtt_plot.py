@@ -12,7 +12,7 @@ import pandas as pd
 from matplotlib import pyplot
 from matplotlib.ticker import NullLocator
 
-from .. import plots
+from .._figures import plots
 from .comparison import Comparison
 
 

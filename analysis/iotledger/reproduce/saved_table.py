@@ -21,8 +21,8 @@ from functools import cached_property
 from pathlib import Path
 from typing import Iterator, Mapping, Sequence
 
-from ..points import UNITS
-from ..text import clipped
+from .._base.points import UNITS
+from .._base.text import clipped
 
 SEPARATORS = ",;\t|"
 MISSING = ("", "na", "n/a", "#n/a", "nan", "null", "none", "-", "\N{EN DASH}", "\N{EM DASH}")

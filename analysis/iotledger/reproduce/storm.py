@@ -13,12 +13,14 @@ from typing import IO, Any, Mapping
 
 import pandas as pd
 
-from .. import outages, reconnects, single, sweeps, text
-from ..merge import write_text
-from ..places import SCENARIOS
-from ..points import Point, expected_seconds
-from ..progress import for_stream
-from ..scenario import Scenario
+from .._base import text
+from .._base.places import SCENARIOS
+from .._base.points import Point, expected_seconds
+from .._base.progress import for_stream
+from .._results.merge import write_text
+from .._runs import single, sweeps
+from .._runs.scenario import Scenario
+from .._subjects import outages, reconnects
 from .comparison import Comparison, print_table, write_csv
 
 RECORDED = Path(__file__).with_name("storm-mosquitto.csv")

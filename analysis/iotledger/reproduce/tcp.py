@@ -18,8 +18,8 @@ from pathlib import Path
 
 import pandas as pd
 
-from ..executors import default_jobs
-from ..places import DATA
+from .._base.places import DATA
+from .._runs.executors import default_jobs
 from .comparison import Comparison, print_table, write_csv
 
 PROGRAM = DATA / "build" / "examples" / "publish-over-lossy-link"

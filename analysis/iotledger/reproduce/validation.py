@@ -19,9 +19,9 @@ import pandas as pd
 from rich.console import Console
 from rich.table import Table
 
-from .. import sweeps
-from ..points import Point, expected_seconds
-from ..progress import Progress, for_stream
+from .._base.points import Point, expected_seconds
+from .._base.progress import Progress, for_stream
+from .._runs import sweeps
 from .comparison import Comparison, write_csv
 from .validation_runs import MEASURED, ORDERERS, PEERS, ROUND, Run, make_scenario, read_runs
 

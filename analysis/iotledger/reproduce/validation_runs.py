@@ -13,8 +13,8 @@ from typing import Any, Container, Mapping
 
 import pandas as pd
 
-from ..places import SCENARIOS
-from ..scenario import Scenario
+from .._base.places import SCENARIOS
+from .._runs.scenario import Scenario
 from .saved_table import COUNT, NUMBER, RATE, NoHeader, Row, SavedTable, TableError
 
 MEASURED = Path(__file__).with_name("fabric-runs")

@@ -17,7 +17,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import iotledger as il
-from iotledger.workers import tuned_environment
+from iotledger._runs.workers import tuned_environment
 
 from . import devices, results, worker
 

@@ -13,7 +13,7 @@ from typing import Any, Mapping
 
 import iotledger as il
 import yaml
-from iotledger.points import parse_quantity
+from iotledger._base.points import parse_quantity
 
 Row = Mapping[str, Any]  # of il.schema()
 

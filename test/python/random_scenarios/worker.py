@@ -19,9 +19,9 @@ from pathlib import Path
 from typing import Any
 
 from iotledger import _core
-from iotledger.script_objects import Objects
-from iotledger.session import Session
-from iotledger.traces import Traces
+from iotledger._base.traces import Traces
+from iotledger._parts.script_objects import Objects
+from iotledger._runs.session import Session
 
 DONE, NO_RESULT, ENDLESS, NO_MEMORY, TOO_LARGE = 0, 10, 11, 12, 13  # exit codes; 1 is an exception's
 FACTS = "facts.json"

@@ -1,0 +1,173 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`bench peers`: the same verification round in SimGrid, in bare ns-3 and here, and the goals for speed."""
+
+from __future__ import annotations
+
+import platform
+import re
+import statistics
+import tempfile
+from functools import partial
+from pathlib import Path
+from typing import Any, Callable, Mapping, NamedTuple, Sequence
+
+from .._store import manifest
+from . import bench_scale
+from .bench import BARE, OURS, ask_round
+from .bench_goals import PROGRAMS, BenchError, Goal, in_turn, publish
+
+Said = dict[str, Any]
+
+MESSAGES = (OURS, "--packets=false")
+SIMGRID = ("simgrid-round", "--cfg=network/model:CM02", "--cfg=network/crosstraffic:0", "--cfg=contexts/stack-size:256")
+CORES = "bench/cores.yaml"
+TRANSACTIONS = 2000  # of bench_scale.MESSAGE_LEDGER
+GB = 1024.0 ** 3
+
+
+class Turn(NamedTuple):
+    """One measurement."""
+
+    case: str
+    measure: Callable[[], Said]
+    seconds: float  # how long it takes, roughly
+
+
+class Pair(NamedTuple):
+    """The same round here and in a peer."""
+
+    name: str
+    devices: int
+    ours: Sequence[str]  # a program with its arguments
+    rounds: int
+    peer: Sequence[str]
+    peer_rounds: int
+    seconds: float  # how long both take, roughly
+
+
+PAIRS = (
+    Pair("a message, 100 devices, beside SimGrid", 100, MESSAGES, 2000, SIMGRID, 2000, 4),
+    Pair("a message, 1,000 devices, beside SimGrid", 1000, MESSAGES, 200, SIMGRID, 50, 4),
+    Pair("a message, 10,000 devices, beside SimGrid", 10_000, MESSAGES, 20, SIMGRID, 1, 8),
+    Pair("a message by packets, 2,000 devices, beside bare ns-3", 2000, (OURS,), 10, (BARE,), 10, 18),
+)
+LEDGER = "a ledger's transaction"
+TWO_CORES = "one run with --cores 2, beside --cores 1"
+MILLION = "a million devices verify"
+
+HEAD = ("", "here", "beside it", "ratio")
+METHOD = """Method
+- A round: a sender asks, the broker tells N devices, and each answers through the broker. These are 1 + 3N messages.
+  They travel whole unless the row says packets. Only the CPU time of the rounds counts, and no tables are written.
+- SimGrid has an actor and a link for each device, and moves flows by its model CM02 without cross traffic. Bare ns-3
+  has TCP sockets over the same links as ours. Neither has MQTT, costs of cryptography or machines.
+- The programs take turns. A figure is the median of {repetitions}; a ratio is the median of the ratios of each turn.
+- A transaction is the CPU time of bench/ledger-paper.yaml by whole messages, with its set-up, over its 2,000 writes.
+- Two cores: the wall time in the manifest of `run bench/cores.yaml`. One and two cores write the same tables.
+- A million devices: scenarios/million-devices.yaml, measured once."""
+
+
+def run(out: Path, repetitions: int, programs: Path | None = None) -> None:
+    """Measures, prints the table and writes peers.json and peers.md."""
+    out.mkdir(parents=True, exist_ok=True)
+    raw = measure(programs or PROGRAMS, repetitions)
+    figures = summarize(raw)
+    publish(out / "peers", raw, [figures], HEAD, cells(figures), goals(figures),
+            f"{METHOD.format(repetitions=repetitions)}\n\nVersions: {versions(raw[0])}")
+
+
+def measure(programs: Path, repetitions: int) -> list[Said]:
+    """Measures everything so many times in turn, and a million devices once. @return what each turn gave"""
+    turns = [*(Turn(pair.name, partial(_measure_pair, programs, pair), pair.seconds) for pair in PAIRS),
+             Turn(LEDGER, partial(bench_scale.measure_case, programs, bench_scale.MESSAGE_LEDGER), 2),
+             Turn(TWO_CORES, _measure_cores, 25)]
+    million = Turn(MILLION, partial(bench_scale.measure_case, programs, bench_scale.A_MILLION), 120)
+    return in_turn([*turns * repetitions, million], lambda turn: {"case": turn.case, **turn.measure()},
+                   lambda turn: turn.seconds)
+
+
+def _measure_pair(programs: Path, pair: Pair) -> Said:
+    def ask(command: Sequence[str], rounds: int) -> Said:
+        return ask_round(programs / command[0], pair.devices, rounds, *command[1:])
+
+    ours, peer = ask(pair.ours, pair.rounds), ask(pair.peer, pair.peer_rounds)
+    return {"ours_us": 1e6 * ours["cpu_s"] / ours["messages"], "peer_us": 1e6 * peer["cpu_s"] / peer["messages"],
+            "compiler": ours["compiler"], "peer": peer["peer"]}
+
+
+def _measure_cores() -> Said:
+    """@throws BenchError if the number of cores changes a table"""
+    runs = {"uncut_s": (), "one_s": ("--cores", "1"), "two_s": ("--cores", "2")}
+    with tempfile.TemporaryDirectory(prefix="iot-ledger-") as folder:
+        for name, arguments in runs.items():
+            bench_scale.run_as_user(CORES, Path(folder, name), *arguments)
+        one, two = ({table.name: table.read_bytes() for table in Path(folder, name).glob("*.csv")}
+                    for name in ("one_s", "two_s"))
+        for table in sorted(one.keys() | two.keys()):
+            if one.get(table) != two.get(table):
+                raise BenchError(f"{CORES}: {table} is not the same on one core and on two")
+        return {name: manifest.load(Path(folder, name))["wallSeconds"] for name in runs}
+
+
+def summarize(raw: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
+    """The medians of the figures, and of the ratios within each turn."""
+    def each(case: str, name: str) -> list[float]:
+        return [said[name] for said in raw if said["case"] == case]
+
+    def compare(first: Sequence[float], second: Sequence[float]) -> dict[str, float]:
+        return {"here": statistics.median(first), "beside": statistics.median(second),
+                "ratio": statistics.median(a / b for a, b in zip(first, second))}
+
+    few, _, many, _ = (each(pair.name, "ours_us") for pair in PAIRS)
+    return {
+        "pairs_us": [compare(each(pair.name, "ours_us"), each(pair.name, "peer_us")) for pair in PAIRS],
+        "growth_us": compare(many, few),
+        "transaction_ms": 1e3 * statistics.median(each(LEDGER, "cpu_s")) / TRANSACTIONS,
+        "cores_s": compare(each(TWO_CORES, "two_s"), each(TWO_CORES, "one_s")),
+        "uncut_s": compare(each(TWO_CORES, "two_s"), each(TWO_CORES, "uncut_s")),
+        "million_s": each(MILLION, "cpu_s")[0],
+        "million_gb": each(MILLION, "rss_bytes")[0] / GB,
+    }
+
+
+def goals(figures: Mapping[str, Any]) -> list[Goal]:
+    """The project's goals for speed."""
+    few, _, _, packets = figures["pairs_us"]
+    return [
+        Goal("CPU of a message at 100 devices over SimGrid's, at most", few["ratio"], 0.6),
+        Goal("CPU of a message at 10,000 devices over that at 100, at most", figures["growth_us"]["ratio"], 1.1),
+        Goal("CPU of a message by packets at 2,000 devices over bare ns-3's, at most", packets["ratio"], 0.25),
+        Goal("CPU of a ledger's transaction [ms], at most", figures["transaction_ms"], 0.45),
+        Goal("speed of one run on two cores over that on one, at least", 1 / figures["cores_s"]["ratio"], 1.7,
+             least=True),
+        Goal("CPU of a million devices [s], at most", figures["million_s"], 100.0),
+        Goal("their memory [GB], at most", figures["million_gb"], 6.0),
+    ]
+
+
+def cells(figures: Mapping[str, Any]) -> list[list[str]]:
+    """The rows of the table."""
+    def beside(name: str, both: Mapping[str, float], unit: str) -> list[str]:
+        return [name, f"{both['here']:.2f} {unit}", f"{both['beside']:.2f} {unit}", f"{both['ratio']:.3f}"]
+
+    def faster(name: str, both: Mapping[str, float]) -> list[str]:
+        return [*beside(name, both, "s")[:-1], f"{1 / both['ratio']:.2f} times as fast"]
+
+    return [
+        *(beside(pair.name, both, "µs") for pair, both in zip(PAIRS, figures["pairs_us"])),
+        beside("a message, 10,000 devices, beside 100", figures["growth_us"], "µs"),
+        [LEDGER, f"{figures['transaction_ms']:.2f} ms", "", ""],
+        faster(TWO_CORES, figures["cores_s"]),
+        faster("the same, beside a run without --cores", figures["uncut_s"]),
+        [MILLION, f"{figures['million_s']:.0f} s, {figures['million_gb']:.1f} GB", "", ""],
+    ]
+
+
+def versions(said: Mapping[str, Any]) -> str:
+    """What was measured, and on which processor. @param said by a pair with SimGrid"""
+    own = manifest.versions("")
+    models = re.findall(r"^model name\s*: (.+)$", Path("/proc/cpuinfo").read_text(encoding="utf-8"), re.MULTILINE)
+    processor = f"{len(models)} × {models[0]}" if models else platform.machine()
+    return f"iot-ledger {own['iot-ledger']}, ns-{own.get('ns3', '3')}, {said['peer']}, {said['compiler']}, {processor}"

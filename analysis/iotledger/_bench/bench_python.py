@@ -1,0 +1,75 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`bench python`: what devices in Python cost beside the same in C++.
+
+Each run has a process of its own, and the two languages take turns. Measured is the CPU time from the scenario that
+is read to the tables that are written. Both must write the same tables.
+"""
+
+from __future__ import annotations
+
+import json
+import statistics
+import sys
+import tempfile
+import time
+from pathlib import Path
+from typing import Any, Mapping
+
+from .._base.places import DATA
+from .bench_goals import PROGRAMS, BenchError, Goal, ask, ask_scenario, in_turn, publish
+
+SCENARIO = DATA / "bench" / "meters.yaml"
+# By packets a message takes ten times as long.
+CASES = {"packets": {"network.fidelity": "packet", "devices.duration": "15min"},
+         "whole messages": {"network.fidelity": "message"}}
+LIMITS = {"packets": 1.15, "whole messages": 1.7}
+HEAD = ("1,000 meters", "messages", "C++ [s]", "Python [s]", "ratio", "more for a message [µs]")
+
+
+def run(out: Path, repetitions: int, programs: Path | None = None) -> None:
+    """Measures, prints the table and writes python.json and python.md."""
+    out.mkdir(parents=True, exist_ok=True)
+    raw = in_turn([*CASES] * repetitions, lambda case: {"case": case, **measure(programs or PROGRAMS, CASES[case])})
+    rows: list[dict[str, Any]] = [
+        {"case": case, **{name: statistics.median(said[name] for said in raw if said["case"] == case)
+                          for name in ("messages", "cpp_s", "python_s", "ratio")}} for case in CASES]
+    cells = [[row["case"], f"{row['messages']:,.0f}", f"{row['cpp_s']:.2f}", f"{row['python_s']:.2f}",
+              f"{row['ratio']:.2f}", f"{1e6 * (row['ratio'] - 1) * row['cpp_s'] / row['messages']:.1f}"]
+             for row in rows]
+    publish(out / "python", raw, rows, HEAD, cells, [
+        Goal(f"CPU of Python over that of C++, {row['case']}, at most", row["ratio"], LIMITS[row["case"]])
+        for row in rows])
+
+
+def measure(programs: Path, changes: Mapping[str, Any]) -> dict[str, float]:
+    """Runs the meters once in each language. @throws BenchError if their tables differ"""
+    with tempfile.TemporaryDirectory(prefix="iot-ledger-") as cpp, tempfile.TemporaryDirectory() as python:
+        first = ask_scenario(programs, SCENARIO, cpp, {**changes, "devices.meter.program": "meter"})
+        second = ask(Path(sys.executable), ["-P", "-m", __name__, python, json.dumps(changes)], ["cpu_s"])
+        for table in Path(cpp).iterdir():
+            if table.read_bytes() != Path(python, table.name).read_bytes():
+                raise BenchError(f"the meters in C++ and in Python have written another {table.name}")
+        messages = Path(cpp, "publishes.csv").read_bytes().count(b"\n") - 1
+    return {"messages": messages, "cpp_s": first["cpu_s"], "python_s": second["cpu_s"],
+            "ratio": second["cpu_s"] / first["cpu_s"]}
+
+
+def _simulate(folder: str, changes: str) -> None:
+    """Does for the meters in Python what scenario-cost does."""
+    from .._base.traces import Traces
+    from .._runs.scenario import Scenario
+    from .._runs.session import Session
+
+    scenario = Scenario.load(SCENARIO).at_point(json.loads(changes))
+    began = time.process_time()
+    session = Session(scenario.core, 1, Path(folder), Traces().arguments(), scenario.objects)
+    session.start()
+    session.advance()
+    session.finish()
+    print(json.dumps({"cpu_s": time.process_time() - began}))
+
+
+if __name__ == "__main__":
+    _simulate(*sys.argv[1:])

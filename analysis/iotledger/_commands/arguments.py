@@ -1,0 +1,59 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The arguments that several commands take."""
+
+from __future__ import annotations
+
+import argparse
+from pathlib import Path
+from typing import NoReturn, TypeAlias
+
+from .._base import places
+from .errors import BAD_INPUT
+
+
+class Parser(argparse.ArgumentParser):
+    """Says what is wrong with the arguments in one line."""
+
+    def error(self, message: str) -> NoReturn:
+        self.exit(BAD_INPUT, f"{self.prog}: {message}\n")
+
+
+Commands: TypeAlias = "argparse._SubParsersAction[Parser]"
+
+
+def add_scenario(command: argparse.ArgumentParser, has_jobs: bool = True) -> None:
+    """The arguments of commands that run a scenario."""
+    command.add_argument("scenario", metavar="SCENARIO.yaml", type=lambda text: places.find_scenario(to_path(text)),
+                         help="a file, or the name of one that comes with the program, as quickstart")
+    command.add_argument("--set", metavar="KEY=VALUE", action="append", default=[], dest="settings",
+                         help="set a key of the scenario, as keyVerification.devices=50 or "
+                              "traffic.publishers[1].payload=2KB")
+    command.add_argument("--seed", metavar="N", help="set the scenario's seed")
+    if has_jobs:
+        command.add_argument("--jobs", metavar="N", type=to_count,
+                             help="runs at a time (default: one for each core)")
+
+
+def add_pcap(command: argparse.ArgumentParser) -> None:
+    """The arguments that record packets."""
+    command.add_argument("--pcap", action="store_const", const=["*"], default=[],
+                         help="record every node's link for Wireshark, as pcap/NODE.pcap of each run")
+    command.add_argument("--pcap-nodes", metavar="NODES", dest="pcap",
+                         type=lambda text: text.split(","),
+                         help="record only these: names or globs, as broker,device1*")
+
+
+def to_path(text: str) -> Path:
+    """The type of a file or folder."""
+    if not text:
+        raise argparse.ArgumentTypeError("expected a name, got nothing")
+    return Path(text)
+
+
+def to_count(text: str) -> int:
+    """The type of a positive integer."""
+    if not text.isdecimal() or int(text) < 1:
+        raise argparse.ArgumentTypeError(f"expected a whole number from 1, got '{text}'")
+    return int(text)

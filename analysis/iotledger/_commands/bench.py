@@ -1,0 +1,47 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`bench`: measures what simulating costs."""
+
+from __future__ import annotations
+
+import argparse
+import sys
+from pathlib import Path
+
+from .._base import places
+from .arguments import Commands, to_count, to_path
+from .errors import DONE, FAILED, NOT_INSTALLED, BadInput, one_line
+
+
+def add_parser(commands: Commands) -> None:
+    """Adds the command and its arguments."""
+    bench = commands.add_parser("bench", help="what simulating costs, beside a bare ns-3 program")
+    bench.add_argument("what", nargs="?", default="all",
+                       choices=("answer", "verification", "ledger", "scale", "python", "peers", "all"),
+                       help="peers: beside SimGrid too, which it installs; all: all but peers")
+    bench.add_argument("--repetitions", metavar="N", type=to_count, default=3)
+    bench.add_argument("--out", metavar="DIR", type=to_path, default=Path("results/bench"))
+    bench.set_defaults(command=execute)
+
+
+def execute(options: argparse.Namespace) -> int:
+    """Executes the command. @return the exit code"""
+    from .._bench import bench, bench_answer, bench_ledger, bench_peers, bench_python, bench_scale
+    from .._bench.bench_goals import BenchError
+
+    if not places.DRIVER.is_file():
+        raise BadInput(f"bench: {NOT_INSTALLED}")
+    try:
+        for name, part in (("answer", bench_answer), ("verification", bench), ("ledger", bench_ledger),
+                           ("scale", bench_scale), ("python", bench_python)):
+            if options.what in (name, "all"):
+                part.run(options.out, options.repetitions)
+        if options.what == "peers":
+            bench_peers.run(options.out, options.repetitions)
+    except BenchError as error:
+        print(f"bench: {one_line(error)}", file=sys.stderr)
+        return FAILED
+    except OSError as error:
+        raise BadInput(f"{error.filename or options.out}: {error.strerror or error}") from None
+    return DONE

@@ -1,0 +1,45 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`compare`: prints two results side by side, and writes their table and plot."""
+
+from __future__ import annotations
+
+import argparse
+from pathlib import Path
+
+from .arguments import Commands, to_path
+from .errors import DONE, BadInput, one_line, unwritable
+
+
+def add_parser(commands: Commands) -> None:
+    """Adds the command and its arguments."""
+    compare = commands.add_parser("compare", help="two results side by side: ratios, their confidence, and a plot")
+    compare.add_argument("a", metavar="A", type=to_path, help="the folder of results that the other is measured by")
+    compare.add_argument("b", metavar="B", type=to_path, help="the other folder; ratios are B / A")
+    compare.add_argument("--quantity", metavar="NAME", action="append", default=[],
+                         help="show this quantity of summary.csv, or all that end so, as cpu (default: latencies, "
+                         "throughput, and what failed)")
+    compare.add_argument("--statistic", metavar="NAME", action="append", default=[],
+                         help="show mean, p50, p95, p99 or max (default: mean, of latencies also p95)")
+    compare.add_argument("--out", metavar="DIR", type=to_path,
+                         help="where comparison.csv and comparison.png go (default: results/A-vs-B)")
+    compare.set_defaults(command=execute)
+
+
+def execute(options: argparse.Namespace) -> int:
+    """Executes the command. @return the exit code"""
+    from .._compare.comparison import compare
+
+    try:
+        found = compare(options.a, options.b)
+        found.print(options.quantity, options.statistic)
+    except (ValueError, FileNotFoundError, PermissionError) as error:
+        raise BadInput(one_line(error)) from None
+    out = options.out or Path("results") / found.name
+    try:
+        table, plot = found.write(out, options.quantity, options.statistic)
+    except OSError as error:
+        raise unwritable(error, out) from None
+    print(f"table:   {table}\nplot:    {plot}")
+    return DONE

@@ -1,0 +1,62 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Exit codes, and how commands report errors and warnings."""
+
+from __future__ import annotations
+
+import errno
+import sys
+from pathlib import Path
+from typing import Any, Iterable
+
+from .._base.blame import is_blamed, print_blamed
+
+DONE, FAILED, BAD_INPUT = 0, 1, 2
+NOT_INSTALLED = "its programs are not installed; run it as ./iot-ledger in the folder of the sources"
+FAULTS = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG, errno.EIO, errno.EPIPE)  # no user's mistake
+
+
+class BadInput(Exception):
+    """What the user has to put right, in one line."""
+
+
+def one_line(error: BaseException) -> str:
+    """The text of an error, without line breaks."""
+    if isinstance(error, OSError) and error.strerror:
+        return f"{error.filename}: {error.strerror}" if error.filename else error.strerror
+    return " ".join(str(error).split())
+
+
+def warn(lines: Iterable[object]) -> None:
+    """Prints warnings."""
+    for line in lines:
+        print(f"warning: {line}", file=sys.stderr)
+
+
+def refuse(error: BaseException) -> int:
+    """Says what is wrong with a scenario or with the user's code; raises any other error again."""
+    if is_blamed(error):
+        print_blamed(error)
+        return BAD_INPUT
+    raise BadInput(error) if isinstance(error, ValueError) else error from None
+
+
+def tell_failures(error: Any, out: Path) -> int:
+    """Names the runs of a SweepError. @return the exit code"""
+    for note in getattr(error, "__notes__", ()):
+        print(note, file=sys.stderr)
+    for outcome in error.failures:
+        folder = Path(outcome.task.folder)
+        print(f"failed: {folder.parent.name} {folder.name}: {outcome.error}", file=sys.stderr)
+    print(f"{error}: no summary is written; the others are kept in {out}, and the same command "
+          "runs only what is missing", file=sys.stderr)
+    return FAILED
+
+
+def unwritable(error: OSError, out: Path) -> Exception:
+    """What to raise when results cannot be written: another folder helps, unless the disk is full."""
+    error.filename = error.filename or str(out)
+    if error.errno in FAULTS:
+        return error
+    return BadInput(f"{error.filename}: cannot write results here: {error.strerror or error}")

@@ -1,0 +1,36 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`report`: makes the merged files, the report and the plots anew."""
+
+from __future__ import annotations
+
+import argparse
+
+from .arguments import Commands, to_path
+from .common import print_answer
+from .errors import DONE, BadInput
+
+
+def add_parser(commands: Commands) -> None:
+    """Adds the command and its arguments."""
+    report = commands.add_parser("report", help="make summary, report and plots anew; of a sweep that goes on, or was "
+                                 "interrupted, from the runs that have finished")
+    report.add_argument("folder", metavar="DIR", type=to_path)
+    report.set_defaults(command=execute)
+
+
+def execute(options: argparse.Namespace) -> int:
+    """Executes the command. @return the exit code"""
+    from .._results import merge
+
+    try:
+        tables = merge.rebuild(options.folder)
+    except ValueError as error:  # of the results, or of the scenario of an unfinished sweep
+        raise BadInput(error) from None
+    except OSError as error:
+        raise BadInput(f"{error.filename or options.folder}: {error.strerror or error}") from None
+    if tables.folder != options.folder:
+        print_answer(tables)
+    print(f"report:  {tables.folder / 'report.html'}")
+    return DONE

@@ -1,0 +1,91 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`reproduce`: compares the simulator with the papers' tables and figures, and with real networks."""
+
+from __future__ import annotations
+
+import argparse
+import sys
+from pathlib import Path
+from typing import Callable
+
+from .._base import places
+from .arguments import Commands, to_count, to_path
+from .common import simulator
+from .errors import DONE, FAILED, NOT_INSTALLED, BadInput, tell_failures, unwritable, warn
+
+
+def add_parser(commands: Commands) -> None:
+    """Adds the command and its arguments."""
+    reproduce = commands.add_parser("reproduce", help="run the papers' tables and figures")
+    reproduce.add_argument("what", nargs="?", default="all",
+                           choices=("mqtt", "fabric", "validation", "tcp", "storm", "fidelity", "all"),
+                           help="mqtt: that paper's tables; fabric: the figures of the IoT service "
+                           "platform's paper; validation: runs of a real Fabric network; tcp: a real "
+                           "machine's TCP over links that lose packets; storm: the reconnect storm of a real "
+                           "mosquitto, and its remedies; fidelity: every scenario in small, by "
+                           "packets and by messages as a whole; all: the default")
+    reproduce.add_argument("--runs", metavar="DIR", type=to_path,
+                           help="validation: folder of measured runs, with a summary.csv (default: "
+                           "those that come with the project)")
+    reproduce.add_argument("--jobs", metavar="N", type=to_count,
+                           help="runs at a time (default: one for each core)")
+    reproduce.add_argument("--out", metavar="DIR", type=to_path, default=Path("results/reproduce"),
+                           help="where results go (default: results/reproduce)")
+    reproduce.set_defaults(command=execute)
+
+
+def execute(options: argparse.Namespace) -> int:
+    """Executes the command. @return the exit code"""
+    from ..reproduce import fabric, fidelity, mqtt, storm, tcp, validation
+
+    if options.runs is not None and options.what != "validation":
+        raise BadInput("reproduce: --runs goes with 'validation'")
+    has_tcp = options.what in ("tcp", "all")
+    if has_tcp and not places.DRIVER.is_file():
+        if options.what == "tcp":
+            raise BadInput(f"reproduce tcp: {NOT_INSTALLED}")
+        warn([f"reproduce tcp is left out: {NOT_INSTALLED}"])
+        has_tcp = False
+    simulator()
+    code = DONE
+    if options.what in ("mqtt", "all"):
+        out = options.out / "mqtt"
+        code = _reproduce(out, lambda: mqtt.run(out, options.jobs))
+    if code == DONE and options.what in ("fabric", "all"):
+        out = options.out / "fabric"
+        code = _reproduce(out, lambda: fabric.run(out, options.jobs))
+    if code == DONE and options.what in ("validation", "all"):
+        out = options.out / "validation"
+        runs = options.runs or validation.MEASURED
+        code = _reproduce(out, lambda: validation.run(out, options.jobs, runs))
+    if code == DONE and has_tcp:
+        out = options.out / "tcp"
+        code = _reproduce(out, lambda: tcp.run(out, options.jobs))
+    if code == DONE and options.what in ("storm", "all"):
+        out = options.out / "storm"
+        code = _reproduce(out, lambda: storm.run(out, options.jobs))
+    if code == DONE and options.what in ("fidelity", "all"):
+        out = options.out / "fidelity"
+        code = _reproduce(out, lambda: fidelity.run(out, options.jobs))
+    return code
+
+
+def _reproduce(out: Path, reproduce: Callable[[], None]) -> int:
+    """@return the exit code of one comparison, which writes to @p out."""
+    from .._runs import sweeps
+
+    try:
+        reproduce()
+    except sweeps.SweepInterrupted as stop:
+        print(f"interrupted: {stop}, kept in {out}; the same command goes on from there",
+              file=sys.stderr)
+        return FAILED
+    except sweeps.SweepError as error:
+        return tell_failures(error, out)
+    except ValueError as error:
+        raise BadInput(error) from None
+    except OSError as error:
+        raise unwritable(error, out) from None
+    return DONE

@@ -1,0 +1,164 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`run`: runs a scenario and shows its summary."""
+
+from __future__ import annotations
+
+import argparse
+import fnmatch
+import itertools
+import sys
+import time
+from pathlib import Path
+from typing import Any
+
+from .arguments import Commands, add_pcap, add_scenario, to_count, to_path
+from .common import load_scenario, print_answer
+from .errors import DONE, FAILED, BadInput, one_line, refuse, tell_failures, unwritable, warn
+
+PRINTED_LINES = 10  # that are shown of what the user's code has printed
+
+
+def add_parser(commands: Commands) -> None:
+    """Adds the command and its arguments."""
+    run = commands.add_parser(
+        "run", help="run a scenario, or every point of its sweep",
+        epilog="Exit code: 0 done; 1 a run failed, or nothing worked in any: no verification or send "
+        "came to an answer, no transaction succeeded; 2 bad usage or bad input.")
+    add_scenario(run)
+    run.add_argument("--cores", metavar="N", type=to_count, default=0,
+                     help="cores for each run: its sites, or its bridged brokers, simulate side by side; the results "
+                     "are the same for any N")
+    run.add_argument("--executor", metavar="WHERE", type=_executor,
+                     help="make the runs on other machines, which see the output folder under the same path: "
+                     "dask://HOST:PORT, or mpi if mpiexec started this command")
+    run.add_argument("--out", metavar="DIR", type=to_path,
+                     help="where results go (default: results/<name of the scenario>)")
+    run.add_argument("--replace", action="store_true",
+                     help="let results of another scenario go that are there; without it they are "
+                     "refused, while the same scenario goes on from the runs that are there")
+    run.add_argument("--keep", action="store_true",
+                     help="keep finished runs that another build of the program made; without it they are named "
+                     "and made anew")
+    add_pcap(run)
+    run.add_argument("--netanim", action="store_true",
+                     help="write the packets as netanim.xml of each run, for the program NetAnim")
+    run.add_argument("--messages", action="store_true",
+                     help="write every message between a device and the broker as messages.csv, "
+                     "and draw the first exchange in the report")
+    run.add_argument("--export-blocks", metavar="DIR", type=to_path,
+                     help="write a ledger's blocks, of the first run of each point, as block_N.pb "
+                     "into DIR, for Fabric's own tools")
+    run.set_defaults(command=execute)
+
+
+def execute(options: argparse.Namespace) -> int:
+    """Executes the command. @return the exit code"""
+    from .._base import progress
+    from .._base.points import file_name
+    from .._base.traces import Traces
+    from .._results import merge
+    from .._runs import block_export, executors, sweeps
+    from .._store import folders, manifest
+
+    began = time.monotonic()
+    if options.jobs and options.executor:
+        raise BadInput("--jobs: expected without --executor, whose workers decide how many runs go at a time")
+    scenario = load_scenario(options)
+    out = options.out or Path("results") / file_name(scenario.name)
+    try:
+        plan = sweeps.make_plan(scenario, out, options.run_point,
+                                Traces(tuple(options.pcap), options.netanim,
+                                       options.messages, options.export_blocks is not None), options.keep,
+                                cores=options.cores)
+        if options.export_blocks:
+            block_export.prepare(options.export_blocks)
+    except (Exception, SystemExit) as error:
+        return refuse(error)
+    _keep_source(options.scenario, plan)
+    warn(scenario.warnings)
+    try:
+        shown = progress.for_stream(advise=lambda: _faster_way(scenario, options.pcap or options.netanim))
+        tables = sweeps.execute(plan, options.jobs, options.executor, shown, options.replace, print_answer)
+        if options.export_blocks:
+            block_export.publish(out, plan.points, options.export_blocks)
+    except sweeps.SweepInterrupted as stop:
+        print(f"interrupted: {stop}, kept in {out}; the same command goes on from there",
+              file=sys.stderr)
+        return FAILED
+    except sweeps.SweepError as error:
+        return tell_failures(error, out)
+    except merge.ResultError as error:
+        print(error, file=sys.stderr)
+        return FAILED
+    except executors.ExecutorError as error:
+        raise BadInput(f"--{error}") from None
+    except folders.OtherResults as error:
+        raise BadInput(f"{one_line(error)}; choose another folder with --out, or add --replace") from None
+    except OSError as error:
+        raise unwritable(error, out) from None
+    said = set(scenario.warnings)
+    warn(line for line in manifest.load(out)["warnings"] if line not in said)
+    recorded = {path.stem for path in out.glob("*/run*/pcap/*.pcap")}
+    warn(f"--pcap-nodes: no node with packets is called {nodes}, none of that name is recorded"
+         for nodes in options.pcap if not fnmatch.filter(recorded, nodes))
+    _tell_printed(plan)
+    print(f"results: {out}/\nreport:  {out / 'report.html'}")
+    if options.export_blocks:
+        print(f"blocks:  {options.export_blocks}/")
+    print(f"took:    {progress.human_time(time.monotonic() - began)}")
+    return _tell_broken(tables)
+
+
+def _tell_printed(plan: Any) -> None:
+    """Shows how what the user's code has printed begins, in the first run in which it has."""
+    from .._runs.workers import PRINTED
+
+    paths = sorted(Path(task.folder, PRINTED) for task in plan.tasks if task.parcel)
+    for path in [own for own in paths if own.is_file()][:1]:
+        with open(path, encoding="utf-8", errors="replace") as file:
+            sys.stdout.writelines(f"  {line.rstrip()}\n" for line in itertools.islice(file, PRINTED_LINES))
+        print(f"printed: {path}")
+
+
+def _faster_way(scenario: Any, needs_packets: bool) -> str:
+    """What messages as a whole would save, if nothing needs their packets."""
+    if (needs_packets or scenario.get("network.fidelity") != "packet"
+            or any(axis.key == "network.fidelity" for axis in scenario.axes)):
+        return ""
+    from .._base.points import expected_gain
+
+    return f"about {expected_gain(scenario):.0f} times faster with --set network.fidelity=message (doc/fidelity.rst)"
+
+
+def _keep_source(source: Path, plan: Any) -> None:
+    """Refuses to write over the scenario that is being run."""
+    target = plan.out / "scenario.yaml"
+    if (target.exists() and target.samefile(source)
+            and target.read_bytes() not in (plan.scenario_yaml.encode(), plan.inputs.scenario_yaml.encode())):
+        raise BadInput(f"{plan.out}: expected an output folder without the scenario itself; "
+                       "choose another with --out")
+
+
+def _tell_broken(tables: Any) -> int:
+    """Names the points at which nothing worked. @return the exit code"""
+    from .._subjects import failures
+
+    sys.stdout.flush()  # the table comes first
+    broken = failures.find(tables)
+    code = FAILED if len(broken) == len(tables.points) else DONE
+    for point in tables.points:
+        if point.number in broken:
+            where = f" at {point.folder}" if point.values else ""
+            print(f"{'failed' if code else 'warning'}: nothing worked{where}: "
+                  f"{broken[point.number]}", file=sys.stderr)
+    return code
+
+
+def _executor(text: str) -> str:
+    from .._runs import executors
+
+    if text != executors.MPI and not executors.DASK.fullmatch(text):
+        raise argparse.ArgumentTypeError(f"{executors.EXPECTED}, got '{text}'")
+    return text

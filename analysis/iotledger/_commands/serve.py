@@ -1,0 +1,93 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`serve`: runs a scenario in real time for real programs, and shows its summary."""
+
+from __future__ import annotations
+
+import argparse
+import contextlib
+import shlex
+import sys
+from typing import Any
+
+from .._base.blame import is_blamed
+from .arguments import Commands, add_pcap, add_scenario, to_path
+from .common import load_scenario, print_answer, simulator
+from .errors import DONE, FAILED, BadInput, one_line, refuse, unwritable, warn
+
+
+def add_parser(commands: Commands) -> None:
+    """Adds the command and its arguments."""
+    serve = commands.add_parser(
+        "serve", help="run a scenario in real time, with ports for real MQTT clients and Fabric SDKs",
+        epilog="Without ports, it opens the usual ones for what the scenario has. Ctrl-C ends the run and writes its "
+        "results. Exit code: 0 done; 1 the run failed; 2 bad usage or bad input.")
+    add_scenario(serve, has_jobs=False)
+    for protocol, server in (("mqtt", "broker"), ("fabric", "peers")):
+        serve.add_argument(f"--{protocol}", metavar="PORT", action="extend", default=[],
+                           type=lambda text: [_address(one) for one in text.split(",")],
+                           help=f"port or HOST:PORT that leads to the {server}; 0: any that is free; several, with "
+                           f"commas, for the entries of serve.{protocol}")
+    serve.add_argument("--broker", metavar="HOST:PORT", type=_address,
+                       help="have the simulated clients use this real broker")
+    serve.add_argument("--speed", metavar="FACTOR", type=_speed, default=1.0,
+                       help="simulated seconds in a real one (default: 1)")
+    serve.add_argument("--duration", metavar="TIME", help="end after this simulated time, as 60s: sets serve.duration")
+    serve.add_argument("--allow-remote", action="store_true", help="take addresses that are not on loopback")
+    serve.add_argument("--out", metavar="DIR", type=to_path,
+                       help="where results go (default: results/<name of the scenario>-served, or -served-2 …)")
+    serve.add_argument("--replace", action="store_true", help="let results go that are there, and their recording")
+    add_pcap(serve)
+    serve.set_defaults(command=execute)
+
+
+def execute(options: argparse.Namespace) -> int:
+    """Executes the command. @return the exit code"""
+    core = simulator()
+    from .._base.traces import Traces
+    from .._serve import serve
+    from .._store import folders
+
+    wishes = serve.Wishes(options.mqtt, options.fabric, options.broker, options.speed, options.allow_remote)
+    out = options.out
+    try:
+        wishes.check()
+        scenario = load_scenario(options, wishes.section())
+        if options.duration:
+            scenario.set("serve.duration", options.duration, "--duration")
+        point = serve.choose_point(scenario, wishes)
+        out = out or serve.choose_folder(point.name)
+        if (out / "scenario.yaml").exists() and (out / "scenario.yaml").samefile(options.scenario):
+            raise BadInput(f"{out}: expected an output folder without the scenario itself; choose another with --out")
+        warn(point.warnings)
+        facts = serve.serve(point, wishes, out, options.replace, Traces(tuple(options.pcap)), print_answer)
+    except folders.OtherResults as error:
+        raise BadInput(f"{one_line(error)}; choose another folder with --out, or add --replace") from None
+    except core.RunError as error:
+        print(f"failed: {one_line(error)}", file=sys.stderr)
+        return FAILED
+    except (Exception, SystemExit) as error:
+        if isinstance(error, OSError) and not is_blamed(error):
+            raise unwritable(error, out) from None
+        return refuse(error)
+    warn(line for line in facts["warnings"] if line not in point.warnings)
+    print(f"results: {out}/\nreport:  {out / 'report.html'}")
+    print(f"replay:  iot-ledger run {shlex.quote(str(out / 'scenario.yaml'))} --out {shlex.quote(f'{out}-replayed')}")
+    return DONE
+
+
+def _address(text: str) -> Any:
+    from .._serve.serve_address import Address
+
+    try:
+        return Address.parse(text)
+    except ValueError as error:
+        raise argparse.ArgumentTypeError(str(error)) from None
+
+
+def _speed(text: str) -> float:
+    with contextlib.suppress(ValueError):
+        if 0.001 <= float(text) <= 1000:
+            return float(text)
+    raise argparse.ArgumentTypeError(f"expected a number from 0.001 to 1000, got '{text}'")

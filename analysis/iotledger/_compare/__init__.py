@@ -1,0 +1,4 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`compare`: two results side by side."""

@@ -1,0 +1,176 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Two results side by side: `compare`, and the table that it makes."""
+
+from __future__ import annotations
+
+import math
+import os
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Iterable, Sequence
+
+import pandas as pd
+
+from .._base.points import file_name
+from .._results.merge import write_text
+from .._results.result import Result
+from . import comparison_text, pairing, ratios
+from .ratios import Mean, Ratio
+
+if TYPE_CHECKING:
+    from matplotlib.figure import Figure
+
+STATISTICS = ("mean", "p50", "p95", "p99", "max")
+COLUMNS = ("quantity", "unit", "statistic", "a", "b", "ratio", "low", "high", "verdict", "basis")
+# What is shown unless somebody chooses: ends of the names of quantities. Of the shares, only those that are not all 1.
+MAIN = ("latency", "throughput", "lost", "heard", "resume")
+SHARES = ("success", "delivery", "caught", "refused")
+
+Runs = Sequence[dict[str, Any]]  # the statistics of one quantity in each run of a point that has it
+
+
+def compare(a: Result | str | os.PathLike[str], b: Result | str | os.PathLike[str]) -> Comparison:
+    """Puts two results, or their folders, side by side. Ratios are b / a.
+
+        found = il.compare("results/tcp", "results/tls")
+        found.print()
+        found.plot("latency", "p95").savefig("tls.pdf")
+
+    Raises FileNotFoundError if a folder has no finished result, and ValueError if a result is damaged, or if
+    the two have no point or no quantity in common.
+    """
+    first, second = (own if isinstance(own, Result) else Result(own) for own in (a, b))
+    return Comparison(first, first if first.folder.samefile(second.folder) else second)
+
+
+class Comparison:
+    """Two results side by side, as `il.compare` returns them.
+
+    `table` has a row for each pair of points, quantity and statistic. `a` and `b` are the statistic of each run,
+    averaged over the repetitions. `ratio` is b / a, and 1 if both are zero. `low` and `high` are the ends of its
+    95 % confidence interval. `verdict` says what b is: same, higher, lower, unclear (within chance), untested
+    (there is no interval), or `only A` or `only B` if the other result does not have the quantity. `basis` says
+    what the interval is of: `pairs` of runs, or independent `runs`. A single run has no interval.
+
+    `differences` has what the two scenarios say otherwise, by key. `notes` say how points were matched.
+    """
+
+    def __init__(self, a: Result, b: Result) -> None:
+        """Does what `il.compare` says."""
+        self.a, self.b = a, b
+        sides = [pairing.Side(letter, own._runs[1], own.manifest) for letter, own in (("A", a), ("B", b))]
+        try:
+            pairs, self.notes = pairing.match(*sides)
+            self._keys = list(pairs[0].values)
+            self.table: pd.DataFrame = self._make_table(pairs)
+        except ValueError as error:
+            raise ValueError(f"{a.folder} (A) and {b.folder} (B): {error}") from None
+        self.differences: dict[str, tuple[str, str]] = pairing.differences(sides[0], sides[1], pairs[0].values)
+
+    def _make_table(self, pairs: Sequence[pairing.Pair]) -> pd.DataFrame:
+        first, second = _by_point(self.a), _by_point(self.b)
+        is_paired = self.a.manifest.get("seed") == self.b.manifest.get("seed")
+        rows = []
+        for pair in pairs:
+            of_a, of_b = first.get(pair.a, {}), second.get(pair.b, {})
+            for name in {**of_a, **of_b}:
+                rows += [(pair.a, pair.b, *pair.values.values(), *name, statistic,
+                          *_cells(of_a.get(name, ()), of_b.get(name, ()), statistic, is_paired))
+                         for statistic in STATISTICS]
+        table = pd.DataFrame(rows, columns=["point_a", "point_b", *self._keys, *COLUMNS])
+        if table["ratio"].isna().all():
+            raise ValueError("expected a quantity that both have, got " + " and ".join(
+                f"{comparison_text.some(table.loc[table[column].notna(), 'quantity'])} in {column.upper()}"
+                for column in "ab"))
+        return table
+
+    @property
+    def name(self) -> str:
+        """`tcp-vs-tls`, of the names of the two folders."""
+        return file_name("-vs-".join(own.folder.resolve().name for own in (self.a, self.b)))
+
+    def select(self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()) -> pd.DataFrame:
+        """Some rows of `table`.
+
+        `quantity` is a name from the summary (`pubcheck.latency`), the end of names (`latency`), or a list of
+        these. By default these are latencies, throughput, losses, and the shares of success that are not all 1.
+        `statistic` is mean, p50, p95, p99, max, or a list; by default the mean, and of latencies also p95.
+        Raises ValueError for a wrong name, and lists the right ones.
+        """
+        table = self.table
+        names, statistics = ([own] if isinstance(own, str) else list(own) for own in (quantity, statistic))
+        for name in names:
+            if not _ends_with(table, [name]).any():
+                raise ValueError(f"quantity: expected one of {', '.join(table['quantity'].unique())}, got {name!r}")
+        for name in statistics:
+            if name not in STATISTICS:
+                raise ValueError(f"statistic: expected one of {', '.join(STATISTICS)}, got {name!r}")
+        if names:
+            rows = table[_ends_with(table, names)]
+        else:
+            short = (table["statistic"] == "mean") & ((table["a"] < 1) | (table["b"] < 1))
+            is_share = _ends_with(table, SHARES) & table["quantity"].isin(table.loc[short, "quantity"])
+            is_idle = (table["quantity"] == "balance.lost") & ~((table["a"] > 0) | (table["b"] > 0))
+            rows = table[_ends_with(table, MAIN) & ~is_idle | is_share]
+            if rows["ratio"].isna().all():
+                rows = table[table["ratio"].notna() | table.index.isin(rows.index)]
+        if statistics:
+            return rows[rows["statistic"].isin(statistics)]
+        return rows[(rows["statistic"] == "mean") | (rows["statistic"] == "p95") & _ends_with(rows, ["latency"])]
+
+    def print(self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()) -> None:
+        """Prints how the scenarios differ, and the rows that `select` gives."""
+        rows = self.select(quantity, statistic)
+        print(f"A: {self.a.folder}\nB: {self.b.folder}")
+        comparison_text.print_differences(self.differences, self.notes)
+        comparison_text.print_rows(rows, self._keys)
+
+    def plot(self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()) -> Figure:
+        """Draws the ratios that `select` gives, with their intervals. Returns a matplotlib Figure."""
+        from . import comparison_plot
+
+        return comparison_plot.draw(self.select(quantity, statistic), self._keys,
+                                    *(own.folder.resolve().name for own in (self.a, self.b)))
+
+    def write(self, out: str | os.PathLike[str], quantity: str | Iterable[str] = (),
+              statistic: str | Iterable[str] = ()) -> tuple[Path, Path]:
+        """Writes all of `table` as comparison.csv into a folder, and `plot` as comparison.png. Returns their paths."""
+        figure = self.plot(quantity, statistic)
+        table, picture = Path(out, "comparison.csv"), Path(out, "comparison.png")
+        table.parent.mkdir(parents=True, exist_ok=True)
+        write_text(table, self.table.to_csv(index=False, float_format="%.10g", lineterminator="\n"))
+        figure.savefig(picture, metadata={"Software": None})
+        return table, picture
+
+    def __repr__(self) -> str:
+        return f"<iotledger.Comparison of {str(self.a.folder)!r} and {str(self.b.folder)!r}>"
+
+
+def _ends_with(rows: pd.DataFrame, names: Iterable[str]) -> pd.Series:
+    return ("." + rows["quantity"]).str.endswith(tuple(f".{name}" for name in names))
+
+
+def _by_point(result: Result) -> dict[int, dict[tuple[str, str], list[dict[str, Any]]]]:
+    """The runs of each point, by the name and the unit of each quantity."""
+    found: dict[int, dict[tuple[str, str], list[dict[str, Any]]]] = {}
+    for run in result._runs[0].to_dict("records"):
+        found.setdefault(run["point"], {}).setdefault((run["quantity"], run["unit"]), []).append(run)
+    return found
+
+
+def _cells(a: Runs, b: Runs, statistic: str, is_paired: bool) -> tuple[Any, ...]:
+    """The COLUMNS from `a` on. @param is_paired whether runs of one number have the same random numbers"""
+    first, second = _mean(a, statistic), _mean(b, statistic)
+    if not a or not b:
+        ratio, basis = Ratio(math.nan, math.nan, math.nan, "only A" if a else "only B"), ""
+    elif is_paired and len(a) > 1 and [run["run"] for run in a] == [run["run"] for run in b]:
+        ratio, basis = ratios.of_pairs([run[statistic] for run in a], [run[statistic] for run in b]), "pairs"
+    else:
+        ratio, basis = ratios.of_means(first, second), "runs"
+    return first.value, second.value, *ratio, "" if math.isnan(ratio.low) else basis
+
+
+def _mean(runs: Runs, statistic: str) -> Mean:
+    """Over the runs."""
+    return Mean.of([run[statistic] for run in runs]) if runs else Mean(math.nan)

@@ -1,0 +1,69 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""A comparison in the terminal."""
+
+from __future__ import annotations
+
+import math
+from typing import Any, Mapping, Sequence
+
+import pandas as pd
+
+from .._base.points import short_names
+from .._base.text import human, percent, print_table, rounded
+from .._figures.chart import SHARES
+
+MOST_NAMES = 3  # of quantities in an error
+MOST_DIFFERENCES = 12  # of the scenarios, that are printed
+MOST_ROWS = 200
+LONGEST = 60  # letters of a scenario's value
+SINGLE = ("untested: a single run has no confidence interval, so the difference may be due to chance.\n"
+          "To test it, run both scenarios with --set sweep.repetitions=5.")
+
+
+def some(names: pd.Series) -> str:
+    """`a, b, c …`: the first of some names, each once."""
+    found = list(names.unique())
+    return ", ".join(found[:MOST_NAMES]) + " …" * (len(found) > MOST_NAMES) or "none"
+
+
+def print_differences(differences: Mapping[str, tuple[str, str]], notes: Sequence[str]) -> None:
+    """Prints a line for each key that the scenarios say otherwise, and for each note."""
+    for key, values in list(differences.items())[:MOST_DIFFERENCES]:
+        first, second = (value if len(value) <= LONGEST else f"{value[:LONGEST]}…" for value in values)
+        print(f"  {key}: {first} in A, {second} in B")
+    if len(differences) > MOST_DIFFERENCES:
+        print(f"  and {len(differences) - MOST_DIFFERENCES} more differences between the scenarios")
+    for note in notes:
+        print(f"  {note}")
+
+
+def name_of(row: Mapping[str, Any]) -> str:
+    """`pubcheck.latency p95`; a mean goes by the name of its quantity."""
+    return str(row["quantity"]) if row["statistic"] == "mean" else f"{row['quantity']} {row['statistic']}"
+
+
+def print_rows(rows: pd.DataFrame, keys: Sequence[str]) -> None:
+    """Prints some rows of a comparison's table. @param keys that are swept"""
+    cells = [[*(row[key] for key in keys), name_of(row), _value(row, "a"), _value(row, "b"), _ratio(row["ratio"]),
+              "" if math.isnan(row["low"]) else f"{_ratio(row['low'])} to {_ratio(row['high'])}", row["verdict"]]
+             for row in rows.head(MOST_ROWS).to_dict("records")]
+    print_table("B beside A: means unless a statistic is named, and the 95 % confidence interval of their ratio",
+                [*short_names(keys).values(), "quantity", "A", "B", "B / A", "interval", "B is"], cells,
+                texts=("quantity", "B is"))
+    if len(rows) > MOST_ROWS:
+        print(f"and {len(rows) - MOST_ROWS} more rows: choose a quantity or a statistic")
+    if (rows["verdict"] == "untested").any():
+        print(SINGLE)
+
+
+def _value(row: Mapping[str, Any], side: str) -> str:
+    is_share = row["unit"] == "1" and row["quantity"].rpartition(".")[2] in SHARES and 0 <= row[side] <= 1
+    return percent(row[side]) if is_share else human(row[side], row["unit"])
+
+
+def _ratio(value: float) -> str:
+    if math.isinf(value):
+        return "∞" if value > 0 else "-∞"
+    return f"{value:.2f}" if 0.1 <= abs(value) < 10 else rounded(value, 2 if abs(value) < 1 else 3)

@@ -1,0 +1,91 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The ratio of two means, and its 95 % confidence interval by Fieller's theorem.
+
+A ratio r is in the interval if Student's t test cannot tell b - r a from zero. So the interval leaves out 1 exactly
+if that test tells b from a.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import NamedTuple, Sequence
+
+from .._base.quantities import mean_of, stddev_of, student_t
+
+ROUNDING = 1e-9  # of a value: a difference below it is the error of floating point
+
+
+class Mean(NamedTuple):
+    """A mean of independent samples."""
+
+    value: float
+    variance: float = math.nan  # of the mean: the square of its standard error; no number if nothing tells it
+    samples: int = 1
+
+    @staticmethod
+    def of(samples: Sequence[float]) -> Mean:
+        """Of one sample or more."""
+        count = len(samples)
+        return Mean(mean_of(samples), stddev_of(samples) ** 2 / count if count > 1 else math.nan, count)
+
+
+class Ratio(NamedTuple):
+    """b / a, which is 1 if both are zero."""
+
+    ratio: float
+    low: float  # of the interval; no number if there is none, infinite where a may be zero
+    high: float
+    verdict: str  # b is: same, higher, lower, unclear (within chance), or untested (nothing tells chance)
+
+
+def of_pairs(a: Sequence[float], b: Sequence[float]) -> Ratio:
+    """Of two or more pairs of samples. The two of a pair may have their random numbers in common."""
+    first, second, count = Mean.of(a), Mean.of(b), len(a)
+    covariance = math.fsum((x - first.value) * (y - second.value) for x, y in zip(a, b)) / (count - 1) / count
+    return _fieller(first, second, covariance, count - 1)
+
+
+def of_means(a: Mean, b: Mean) -> Ratio:
+    """Of independent means. The degrees of freedom are Welch's for their difference, rounded down."""
+    spread = a.variance + b.variance
+    if not spread > 0:
+        return _fieller(a, b, 0.0, 1)
+    freedom = 1 / sum((mean.variance / spread) ** 2 / (mean.samples - 1) for mean in (a, b))
+    return _fieller(a, b, 0.0, math.floor(freedom + ROUNDING))
+
+
+def _fieller(a: Mean, b: Mean, covariance: float, freedom: int) -> Ratio:
+    difference = b.value - a.value
+    is_same = abs(difference) <= ROUNDING * abs(a.value)
+    ratio = 1.0 if is_same else b.value / a.value if a.value else math.copysign(math.inf, b.value)
+    if math.isnan(a.variance + b.variance):
+        return Ratio(ratio, math.nan, math.nan, "same" if is_same else "untested")
+    t = student_t(freedom)
+    is_certain = abs(difference) > t * math.sqrt(max(a.variance - 2 * covariance + b.variance, 0.0))
+    verdict = "same" if is_same else "unclear" if not is_certain else "higher" if difference > 0 else "lower"
+    size = max(abs(a.value), abs(b.value), math.sqrt(a.variance + b.variance)) or 1.0  # keeps the squares finite
+    scale = (t / size) ** 2
+    low, high = _ends(a.value / size, b.value / size, a.variance * scale, covariance * scale, b.variance * scale, ratio)
+    return Ratio(ratio, min(low, ratio), max(high, ratio), verdict)
+
+
+def _ends(a: float, b: float, of_a: float, of_both: float, of_b: float, ratio: float) -> tuple[float, float]:
+    """The stretch around a ratio in which (b - r a)² <= of_b - 2 r of_both + r² of_a: variances times t²."""
+    square, linear, constant = a * a - of_a, a * b - of_both, b * b - of_b
+    least = 0.0 if a >= 0 and b >= 0 else -math.inf  # what is never negative has no negative ratio
+    if math.isfinite(ratio) and of_b - 2 * ratio * of_both + ratio * ratio * of_a <= ROUNDING * of_b:
+        return (ratio, ratio) if square > 0 or ratio == 1 else (least, math.inf)  # every sample has this ratio
+    root = linear**2 - square * constant
+    if square == 0:  # a is zero in every sample
+        return (ratio, ratio) if constant > 0 else (least, math.inf)
+    if root < 0:
+        return least, math.inf
+    low, high = sorted((linear + sign * math.sqrt(root)) / square for sign in (-1, 1))
+    if square > 0:
+        return max(low, least), high
+    # a may be zero, and the set is two rays. If 1 is between them, a and b differ, and the sign of a chooses the ray.
+    if low < 1 < high or low <= least:
+        return (max(high, least), math.inf) if ratio >= high else (least, low)
+    return least, math.inf

@@ -1,0 +1,185 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""What `Result.plot` shows: a statistic of some quantities over swept keys, with its confidence interval."""
+
+from __future__ import annotations
+
+import math
+import re
+from collections import Counter
+from dataclasses import dataclass
+from typing import Iterable, Mapping, NamedTuple, Sequence
+
+import pandas as pd
+
+from .._base.points import parse_quantity, short_names, yaml_value
+from .._base.quantities import COLUMNS, half_width, mean_of
+from .._store import records
+from . import figures
+
+STATISTICS = tuple(column for column in COLUMNS if column != "ci95")
+SHARES = ("success", "delivery", "caught", "refused", "recovered", "cpu")  # last parts of quantities from 0 to 1
+PERCENT = "%"  # the unit of these
+OWN_PART = re.compile(r"[\w./-]+:([^\W\d]\w*)")  # MODULE:NAME
+
+Points = Mapping[int, Mapping[str, str]]  # the swept values of each point, by key
+
+
+class Estimate(NamedTuple):
+    """The mean of a statistic over the runs of a point; no number where no run has it."""
+
+    mean: float = math.nan
+    half: float = math.nan  # the width of the 95 % confidence interval; no number for one run
+
+
+@dataclass(frozen=True)
+class Across:
+    """A horizontal axis."""
+
+    name: str
+    texts: list[str]  # of its values, in order
+    numbers: list[float] | None = None  # the same in the base unit, unless they are categories
+    unit: str = ""
+
+
+@dataclass(frozen=True)
+class Panel:
+    """One pair of axes."""
+
+    title: str
+    name: str  # of the vertical axis
+    unit: str
+    across: Across
+    series: list[list[Estimate]]  # for each of the chart's labels, an estimate at each value across
+
+
+@dataclass(frozen=True)
+class Chart:
+    """Panels that share a legend."""
+
+    panels: list[Panel]
+    legend: str  # the keys that tell series apart; nothing if there are none
+    labels: list[str]  # of the series
+
+
+def make(runs: pd.DataFrame, points: Points, quantity: str | Iterable[str], statistic: str,
+         by: str | Iterable[str] | None, x: str | None) -> Chart:
+    """The chart that `Result.plot` describes. @param runs as `summary.of_runs` has them @throws ValueError"""
+    there = list(runs["quantity"].unique())
+    names = list(dict.fromkeys(found for name in _listed(quantity) or [""]
+                               for found in _matches("quantity", name, there)))
+    if statistic not in STATISTICS:
+        raise ValueError(f"statistic: expected one of {', '.join(STATISTICS)}, got {statistic!r}")
+    estimates = {name: _estimates(runs, name, statistic) for name in names}
+    units = {name: _unit(runs[runs["quantity"] == name], statistic) for name in names}
+    swept = pd.DataFrame(list(points.values()))
+    x, lines, is_line = _arrange(swept, _listed(by), x)
+    if x is None:
+        return Chart([_beside({name: estimates[name].get(next(iter(points)), Estimate())
+                               for name in names if units[name] == unit}, statistic, unit)
+                      for unit in dict.fromkeys(units.values())], "", [""])
+
+    spoken = {key: figures.spoken(".".join(key.split(".")[-2:]) if name == "type" else name)  # of what
+              for key, name in short_names(list(swept)).items()}
+    shown = {key: _shown(swept[key].unique()) for key in swept}
+    at = {tuple(values[key] for key in (*lines, x)): point for point, values in points.items()}
+    order = {key: {value: place for place, value in enumerate(shown[key])} for key in lines}
+    series = sorted({place[:-1] for place in at},
+                    key=lambda values: [order[key][value] for key, value in zip(lines, values)])
+    across = _across(spoken[x], shown[x], is_line)
+    return Chart(
+        [Panel(name.rpartition(".")[0], _name([name], statistic), units[name], across,
+               [[estimates[name].get(at.get((*values, value), 0), Estimate()) for value in shown[x]]
+                for values in series]) for name in names],
+        ", ".join(spoken[key] for key in lines),
+        [", ".join(shown[key][value] for key, value in zip(lines, values)) for values in series])
+
+
+def _listed(names: str | Iterable[str] | None) -> list[str]:
+    return [names] if isinstance(names, str) else list(names or ())
+
+
+def _matches(argument: str, name: str, there: Sequence[str]) -> list[str]:
+    """The dotted name that is @p name, or else those that end so. @throws ValueError if there is none"""
+    found = [name] if name in there else [other for other in there if other.endswith(f".{name}")]
+    if not found:
+        expected = f"one of {', '.join(there)}" if there else "none, as this result has none"
+        raise ValueError(f"{argument}: expected {expected}, got {name!r}")
+    return found
+
+
+def _key(argument: str, name: str, keys: Sequence[str]) -> str:
+    if not keys:
+        raise ValueError(f"{argument}: expected no key, as this result is of no sweep, got {name!r}")
+    found = _matches(argument, name, keys)
+    if len(found) > 1:
+        raise ValueError(f"{argument}: expected one of {', '.join(found)}, got {name!r}, which is the end of each")
+    return found[0]
+
+
+def _arrange(swept: pd.DataFrame, by: list[str], x: str | None) -> tuple[str | None, list[str], bool]:
+    """The key across, those that tell series apart, and whether a series may be a line."""
+    keys = list(swept)
+    lines = list(dict.fromkeys(_key("by", name, keys) for name in by))
+    rest = [key for key in keys if key not in lines and swept[key].nunique() > 1]
+    x = figures.layout(swept, rest).x_key if x is None else _key("x", x, keys)
+    if x in lines:
+        raise ValueError(f"x: expected a key that `by` does not name, got {x!r}")
+    if x is None:
+        return lines[0] if lines else None, lines[1:], False
+    return x, lines + [key for key in rest if key != x], True
+
+
+def _estimates(runs: pd.DataFrame, name: str, statistic: str) -> dict[int, Estimate]:
+    """A quantity's statistic at each point that has it."""
+    values = runs[runs["quantity"] == name].set_index(["point", "run"])[statistic]
+    if statistic == "count":
+        values = values.reindex(pd.MultiIndex.from_frame(runs[["point", "run"]].drop_duplicates()), fill_value=0)
+    return {point: Estimate(mean_of(own.tolist()), half_width(own.tolist()))
+            for point, own in values.dropna().groupby(level="point")}
+
+
+def _unit(rows: pd.DataFrame, statistic: str) -> str:
+    """The unit of a statistic. @param rows of one quantity"""
+    name, unit = rows["quantity"].iloc[0], str(rows["unit"].iloc[0])
+    if statistic == "count":
+        return "1"
+    is_share = unit == "1" and name.rpartition(".")[2] in SHARES and records.INFIX not in name
+    return PERCENT if is_share and rows["min"].min() >= 0 and rows["max"].max() <= 1 + 1e-9 else unit
+
+
+def _name(quantities: Iterable[str], statistic: str) -> str:
+    """`p95 latency`, or the statistic alone if the quantities end differently."""
+    ends = {name.rpartition(".")[2] for name in quantities}
+    if len(ends) > 1:
+        return statistic
+    return f"count of {ends.pop()} values" if statistic == "count" else f"{statistic} {ends.pop()}"
+
+
+def _beside(estimates: Mapping[str, Estimate], statistic: str, unit: str) -> Panel:
+    """Quantities of one unit beside each other."""
+    name = _name(estimates, statistic)
+    texts = [quantity if name == statistic else quantity.rpartition(".")[0] for quantity in estimates]
+    return Panel("", name, unit, Across("", texts), [list(estimates.values())])
+
+
+def _shown(written: Iterable[str]) -> dict[str, str]:
+    """How the values of a key are shown, in order: texts without quotes, and NAME for MODULE:NAME if that is enough."""
+    values = list(written)
+    if figures.is_numeric(values):
+        values.sort(key=figures.number_of)
+    texts = [str(yaml_value(value)) if value.startswith(("'", '"')) else value for value in values]
+    short = [match[1] if (match := OWN_PART.fullmatch(text)) else text for text in texts]
+    times = Counter(short)
+    return {value: name if times[name] == 1 else text for value, text, name in zip(values, texts, short)}
+
+
+def _across(name: str, shown: Mapping[str, str], is_line: bool) -> Across:
+    quantities = [quantity for value in shown if (quantity := parse_quantity(value))]
+    units = {unit for _, unit in quantities} - {""}
+    if not is_line or len(quantities) < max(len(shown), 2) or len(units) > 1:
+        return Across(name, list(shown.values()))
+    is_share = name.endswith("loss") or any(PERCENT in value for value in shown)
+    return Across(name, list(shown.values()), [number for number, _ in quantities],
+                  units.pop() if units else PERCENT * is_share)

@@ -1,0 +1,279 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""What the report and the plots draw: curves over the main swept key, cut from the summary."""
+
+from __future__ import annotations
+
+import math
+import re
+from dataclasses import dataclass
+from typing import Iterable, Sequence
+
+import numpy as np
+import pandas as pd
+
+from .._base.points import parse_quantity, short_names
+from .._base.text import scale_for
+
+# Okabe and Ito's colours, which the colour-blind can tell apart, with grey for their black: they are seen on
+# a dark page too.
+CURVE_COLOURS = ("#0072B2", "#D55E00", "#009E73", "#CC79A7", "#E69F00", "#56B4E9", "#7F7F7F",
+                 "#8C6D31", "#9467BD", "#E15759")
+PART_COLOURS = {"keygen": "#CC79A7", "crypto": "#D55E00", "network": "#0072B2",
+                "broker": "#E69F00", "device": "#009E73",
+                "endorse": "#0072B2", "submit": "#E69F00", "commit": "#009E73",
+                "evaluate": "#56B4E9", "retry": "#D55E00", "cut": "#CC79A7", "agree": "#8C6D31",
+                "in-broker": "#E69F00", "to-subscriber": "#0072B2",
+                "token": "#CC79A7", "connect": "#0072B2", "buffer": "#009E73",
+                # MQTT's way and the registry, then the request in blue, the act, the response in green
+                "to-broker": "#CC79A7", "to-gateway": "#E7A6C8", "gateway": "#F0E442", "query": "#969696",
+                "ask": "#08519C", "ask-order": "#3182BD", "ask-commit": "#6BAED6", "ask-notice": "#9ECAE1",
+                "ask-fetch": "#C6DBEF", "store": "#8C6D31", "retrieve": "#E7BA52", "act": "#D55E00",
+                "answer": "#006D2C", "answer-order": "#31A354", "answer-commit": "#74C476",
+                "answer-notice": "#A1D99B", "answer-fetch": "#C7E9C0", "answer-delivery": "#7B3294"}
+PART_NAMES = {"keygen": "key generation", "crypto": "cryptography", "network": "network",
+              "broker": "broker", "device": "device",
+              "retry": "earlier attempts", "endorse": "endorse", "submit": "submit", "cut": "wait for the block",
+              "agree": "agree on the block", "commit": "commit", "evaluate": "evaluate",
+              "to-broker": "reach the broker", "to-gateway": "reach the gateway",
+              "gateway": "wait at the gateway", "query": "query the registry",
+              "ask": "endorse the request", "ask-order": "order the request",
+              "ask-commit": "commit the request",
+              "ask-notice": "notify the device", "ask-fetch": "fetch the request", "act": "act",
+              "store": "store the data", "retrieve": "retrieve the data",
+              "answer": "endorse the response", "answer-order": "order the response",
+              "answer-commit": "commit the response",
+              "answer-notice": "notify the application", "answer-fetch": "fetch the response",
+              "answer-delivery": "pass the response on",
+              "in-broker": "in the broker", "to-subscriber": "reach the subscriber",
+              "token": "get the token", "connect": "connect", "buffer": "buffer"}
+WIDE = 20  # largest over smallest value from which an axis is logarithmic
+FEW_DECADES = 1e3  # largest over smallest value, below which a logarithmic axis has ticks at 1, 2 and 5
+MAX_TICKS = 8   # values that are written at an axis
+AXIS_CHARACTERS = 30  # about as many fit below an axis
+MAX_STEPS = 400  # of a drawn distribution
+
+
+@dataclass(frozen=True)
+class Curve:
+    """One quantity at one combination of the other swept keys."""
+
+    label: str
+    points: list[int]
+    x: list[float]      # or the place of the value, when the axis is no quantity
+    texts: list[str]    # the swept value as it was written
+    mean: list[float]
+    low: list[float]    # of the 95 % confidence interval
+    high: list[float]
+    rows: pd.DataFrame  # of the summary, in the order of x
+
+
+@dataclass(frozen=True)
+class Frame:
+    """How a sweep is laid out: which key is the x axis and which tell the curves apart."""
+
+    x_key: str | None
+    curve_keys: list[str]
+    unit: str           # of x
+    numeric: bool
+    title: str          # of the x axis
+    log: bool           # whether x suits a logarithmic axis
+    texts: list[str]    # all values of x, in order
+    written: bool       # whether the axis has its ticks at these, not at round numbers
+
+
+def is_numeric(values: Sequence[str]) -> bool:
+    """Whether all values are quantities."""
+    return all(parse_quantity(value) is not None for value in values)
+
+
+def layout(summary: pd.DataFrame, keys: Sequence[str]) -> Frame:
+    """Takes the numeric key with most values as x; of equals, one without a unit or the first."""
+    swept = [key for key in keys if summary[key].nunique() > 1]
+    if not swept:
+        return Frame(None, [], "", False, "", False, [], True)
+
+    def rank(key: str) -> tuple:
+        values = list(summary[key].unique())
+        numeric = is_numeric(values)
+        plain = numeric and all(parse_quantity(value)[1] == "" for value in values)
+        return (not numeric, -len(values), not plain, swept.index(key))
+
+    x_key = min(swept, key=rank)
+    values = list(summary[x_key].unique())
+    numeric = is_numeric(values)
+    units = {parse_quantity(value)[1] for value in values} - {""} if numeric else set()
+    unit = units.pop() if len(units) == 1 else ""
+    name = short_names(list(keys))[x_key]
+    written = len(values) <= MAX_TICKS or not numeric  # each value at its tick
+    name = f"number of {name}" if name == "devices" else spoken(name)
+    ordered = sorted(values, key=number_of) if numeric else values
+    shown = scale_for(number_of(ordered[-1]), unit)[1] if written else unit
+    title = f"{name} [{shown}]" if unit else name
+    log = numeric and wide([number_of(text) for text in values])
+    return Frame(x_key, [key for key in swept if key != x_key], unit, numeric, title, log, ordered,
+                 written)
+
+
+def number_of(text: str) -> float:
+    """A quantity's value in the base unit, 0 for what is none."""
+    quantity = parse_quantity(text)
+    return quantity[0] if quantity else 0.0
+
+
+def places(frame: Frame) -> list[float]:
+    """Where the values of x lie on its axis."""
+    return [number_of(text) if frame.numeric else float(place)
+            for place, text in enumerate(frame.texts)]
+
+
+def wide(values: Sequence[float]) -> bool:
+    """Whether values are all positive and span more than a linear axis shows."""
+    return min(values, default=0) > 0 and max(values) / min(values) >= WIDE
+
+
+def few_decades(values: Sequence[float]) -> bool:
+    """Whether values that span more than a linear axis shows need more ticks than one a decade."""
+    return max(values) / min(values) < FEW_DECADES
+
+
+def lows_on(means: Sequence[float], lows: Sequence[float]) -> list[float]:
+    """Lower ends of intervals as the axis of some means shows them: a logarithmic one has no place for nothing."""
+    return [max(low, min(means) / 2) for low in lows] if wide(means) else list(lows)
+
+
+def curves(summary: pd.DataFrame, frame: Frame, quantity: str) -> list[Curve]:
+    """The curves of one quantity, ordered by the values that tell them apart."""
+    rows = summary[summary["quantity"] == quantity]
+    if frame.x_key is None:
+        return [_curve("", rows, [0.0] * len(rows), [""] * len(rows))] if len(rows) else []
+    groups: dict[tuple, list[int]] = {}  # values of the other keys to places in rows
+    for place in range(len(rows)):
+        values = tuple(rows[key].iloc[place] for key in frame.curve_keys)
+        groups.setdefault(values, []).append(place)
+    found = []
+    order = {text: float(place) for place, text in enumerate(frame.texts)}
+    for values, places in groups.items():
+        group = rows.iloc[places]
+        texts = list(group[frame.x_key])
+        x = [number_of(text) if frame.numeric else order[text] for text in texts]
+        key = [_order(value) for value in values]
+        found.append((key, _curve(label_of(frame, values), group, x, texts)))
+    return [curve for _, curve in sorted(found, key=lambda entry: entry[0])]
+
+
+def label_of(frame: Frame, values: Sequence[str]) -> str:
+    """What a curve is called. @param values of the keys that tell curves apart"""
+    names = short_names([frame.x_key, *frame.curve_keys])
+    return ", ".join(f"{spoken(names[key])} {value}" for key, value in zip(frame.curve_keys, values))
+
+
+def colours_in(summary: pd.DataFrame, frame: Frame) -> dict[str, str]:
+    """The colours of curves by label, the same for each quantity, though some have none at some points."""
+    if not frame.curve_keys:
+        return {"": CURVE_COLOURS[0]}
+    found = {tuple(values) for values in summary[frame.curve_keys].itertuples(index=False)}
+    return colours_of(label_of(frame, values) for values in sorted(found, key=lambda values: [*map(_order, values)]))
+
+
+def colours_of(labels: Iterable[str]) -> dict[str, str]:
+    """A colour for each of some curves."""
+    return {label: CURVE_COLOURS[number % len(CURVE_COLOURS)] for number, label in enumerate(labels)}
+
+
+def _curve(label: str, group: pd.DataFrame, x: list[float], texts: list[str]) -> Curve:
+    places = sorted(range(len(x)), key=lambda place: x[place])
+    group = group.iloc[places]
+    mean = group["mean"].tolist()
+    half = group["ci95"].fillna(0.0).tolist()
+    # A mean's interval may reach below what a latency can be: stop at the least one seen.
+    low = [max(m - h, least) if m - h < least else m - h
+           for m, h, least in zip(mean, half, group["min"])]
+    return Curve(label, [int(point) for point in group["point"]], [x[place] for place in places],
+                 [texts[place] for place in places], mean, low,
+                 [m + h for m, h in zip(mean, half)], group)
+
+
+def _order(value: str) -> tuple:
+    quantity = parse_quantity(value)
+    return (0, quantity[0], "") if quantity else (1, 0.0, str(value))
+
+
+def spoken(name: str) -> str:
+    """`link.delay` as `link delay`, `gateways.count` as `number of gateways`."""
+    return f"number of {name.removesuffix('.count')}" if name.endswith(".count") else name.replace(".", " ")
+
+
+def parts_in(summary: pd.DataFrame, operation: str) -> list[str]:
+    """The parts that are ever more than nothing of an operation's latency."""
+    found = set(summary.loc[summary["max"] > 0, "quantity"])
+    return [part for part in PART_NAMES if f"{operation}.{part}" in found]
+
+
+@dataclass(frozen=True)
+class Bar:
+    """A mean latency and what it is made of."""
+
+    group: str  # the curve it belongs to
+    text: str   # what stands below it
+    whole: float
+    parts: dict[str, float]  # [s]
+
+
+def bars(summary: pd.DataFrame, frame: Frame, operation: str) -> list[Bar]:
+    """The parts of an operation's mean latency at every point, curve by curve."""
+    names = parts_in(summary, operation)
+    means = {part: summary[summary["quantity"] == f"{operation}.{part}"]
+             .set_index("point")["mean"].to_dict() for part in names}
+    return [Bar(curve.label, value_text(frame, text) if text else operation, whole,
+                {part: means[part].get(point, 0.0) for part in names})
+            for curve in curves(summary, frame, f"{operation}.latency")
+            for point, text, whole in zip(curve.points, curve.texts, curve.mean)]
+
+
+def value_text(frame: Frame, text: str) -> str:
+    """A value of x as its axis has it, whose title has the unit: 5ms as 5."""
+    if not frame.unit:
+        return tick_text(text)
+    return f"{number_of(text) / scale_for(number_of(frame.texts[-1]), frame.unit)[0]:.6g}"
+
+
+def tick_text(text: str) -> str:
+    """A swept value as short as an axis needs it: 2000 as 2k."""
+    thousands = text.removesuffix("000")
+    return f"{thousands}k" if thousands.isdecimal() and thousands != text else text
+
+
+def tick_texts(frame: Frame) -> list[str]:
+    """What is written at the places of x: nothing where it would run into its neighbour."""
+    spots = [math.log(place) if frame.log else place for place in places(frame)]
+    span = (spots[-1] - spots[0]) or 1.0
+    shown: list[str] = []
+    last = 0
+    for number, text in enumerate(value_text(frame, text) for text in frame.texts):
+        room = (spots[number] - spots[last]) / span * AXIS_CHARACTERS
+        crowded = number > 0 and room < (len(text) + len(shown[last])) / 2
+        shown.append("" if crowded else text)
+        last = last if crowded else number
+    return shown
+
+
+def title_of(operation: str) -> str:
+    """`topic-send` as people write it in a heading: Topic send. A label that is not plain words stays as it is."""
+    return operation.capitalize().replace("-", " ") if re.fullmatch("[a-z]+(-[a-z]+)*", operation) else operation
+
+
+def plain(text: str) -> str:
+    """A text in which matplotlib finds no formula."""
+    return text.replace("$", r"\$")
+
+
+def distribution(latencies: pd.Series, steps: int = MAX_STEPS) -> tuple[list[float], list[float]]:
+    """Distribution function of latencies: values [s] and shares, about @p steps."""
+    if latencies.empty:
+        return [], []
+    count = len(latencies)
+    places = np.unique([*range(0, count, max(count // steps, 1)), count - 1])
+    values = np.sort(latencies.to_numpy())[places].tolist()
+    return [values[0], *values], [0.0, *((places + 1) / count).tolist()]

@@ -1,0 +1,316 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The report's interactive figures, as the JSON that plotly.js takes."""
+
+from __future__ import annotations
+
+import html
+import math
+from dataclasses import replace
+from typing import Any, Iterable, Mapping, Sequence
+
+import numpy as np
+import pandas as pd
+
+from .._base import text
+from .._base.points import short_names
+from .._base.text import SCALES, human, interval, scale_for
+from . import figures
+from .figures import Bar, Curve, Frame
+
+Figure = dict[str, Any]
+
+# Colours of text, axes and ground are the page's, by templates/report.js.
+FONT = {"family": "system-ui, -apple-system, 'Segoe UI', Roboto, 'Helvetica Neue', sans-serif",
+        "size": 13}
+AXIS = {"zeroline": False, "showline": True, "ticks": "outside", "automargin": True}
+SECONDS = {"tickformat": "~s", "ticksuffix": "s"}  # 0.02 as 20ms
+LIGHTEST, DARKEST = (240, 245, 250), (8, 81, 156)  # red, green and blue of a map's least and most
+MAX_POINTS = 150  # of a curve over time, so that the report stays small
+DIGITS = 5  # significant ones of what is drawn over time
+MAX_FAULTS = 20  # that are marked
+WHOLE_PAGE, HALF_PAGE, A_THIRD = 72, 28, 16  # lines of upright text that figures of these widths have room for
+FAULT_COLOUR = "#CC79A7"
+MAX_TOTALS = 60  # bars above which their totals would overlap
+MAX_BARS = 120  # bars that are drawn
+
+
+def latency(summary: pd.DataFrame, frame: Frame, operation: str, noun: str) -> Figure:
+    """Mean latency over the main swept key, a curve per other combination, with its interval."""
+    found = figures.curves(summary, frame, f"{operation}.latency")
+    vertical = {**SECONDS, "title": title("mean latency")}
+    return over_key(found, frame, figures.title_of(operation), vertical, "s", noun, figures.colours_in(summary, frame))
+
+
+def surface(summary: pd.DataFrame, frame: Frame, quantity: str, heading: str) -> Figure | None:
+    """Means over two swept keys as a map, the darker the more; nothing unless both are numeric."""
+    rows = summary[summary["quantity"] == quantity]
+    if rows.empty or len(frame.curve_keys) != 1 or not frame.numeric:
+        return None
+    key = frame.curve_keys[0]
+    if not figures.is_numeric(heights := sorted(rows[key].unique(), key=figures.number_of)):
+        return None
+    y, means = rows[key].tolist(), rows["mean"].tolist()
+    x, columns = ([figures.value_text(frame, text) for text in texts] for texts in (rows[frame.x_key], frame.texts))
+    shades = [math.log(mean) for mean in means] if figures.wide(means) else means
+    least, span = min(shades), (max(shades) - min(shades)) or 1.0
+    shares = [(shade - least) / span for shade in shades]
+    return {"data": [
+        {"type": "scatter", "mode": "text", "x": x, "y": y, "hoverinfo": "skip",
+         "text": [human(mean, rows["unit"].iloc[0]) for mean in means],
+         "textfont": {"size": 11, "color": ["#ffffff" if share > 0.5 else "#24313f" for share in shares]}}],
+        "layout": {**layout(heading),
+                   "shapes": [_cell(columns.index(column), heights.index(row), share)
+                              for column, row, share in zip(x, y, shares)],
+                   "xaxis": {**_categories(columns), "title": title(frame.title)},
+                   "yaxis": {**_categories(heights),
+                             "title": title(figures.spoken(short_names([frame.x_key, key])[key]))}}}
+
+
+def _categories(names: list[str]) -> Figure:
+    return {**AXIS, "type": "category", "categoryarray": names, "showgrid": False,
+            "range": [-0.5, len(names) - 0.5]}
+
+
+def _cell(column: int, row: int, share: float) -> Figure:
+    """A cell of a map. @param share how dark it is, 0 to 1"""
+    colour = ",".join(f"{light + share * (dark - light):.0f}" for light, dark in zip(LIGHTEST, DARKEST))
+    return {"type": "rect", "layer": "below", "line": {"width": 0}, "fillcolor": f"rgb({colour})",
+            "x0": column - 0.49, "x1": column + 0.49, "y0": row - 0.49, "y1": row + 0.49}
+
+
+def throughput(summary: pd.DataFrame, frame: Frame, label: str) -> Figure:
+    """Throughput of a round over the main swept key."""
+    found = figures.curves(summary, frame, f"{label}.throughput")
+    return over_key(found, frame, figures.title_of(label), {"title": title("throughput [1/s]")}, "1/s",
+                    "repetitions", figures.colours_in(summary, frame))
+
+
+def over_key(found: list[Curve], frame: Frame, heading: str, vertical: Figure, unit: str,
+             noun: str, colours: Mapping[str, str], dashes: Mapping[str, str] | None = None) -> Figure:
+    """Curves over the main swept key, each with its interval.
+
+    @param vertical what the vertical axis has beside the usual @param noun what the means are over
+    @param colours of the curves by label
+    @param dashes of the curves by label if colours do not tell them apart; then there are too many to draw intervals
+    """
+    data: list[Figure] = []
+    means = [value for curve in found for value in curve.mean]
+    if unit == "B" and not figures.wide(means):
+        vertical = {**vertical, **in_bytes(means)}
+        factor = scale_for(max(means), unit)[0]
+        found = [replace(curve, **{name: [value / factor for value in getattr(curve, name)]
+                                   for name in ("mean", "low", "high")}) for curve in found]
+        means = [value / factor for value in means]
+    for curve in found:
+        colour = colours[curve.label]
+        if dashes is None:
+            data.append(_band(curve, figures.lows_on(means, curve.low), colour))
+        data.append(_line(curve, colour, unit, noun))
+        if dashes is not None:
+            data[-1]["line"]["dash"] = dashes[curve.label]
+    return {"data": data, "layout": {**layout(heading), "xaxis": _x_axis(frame),
+                                     "yaxis": {**AXIS, **vertical, **scale(means, vertical.get("ticksuffix", ""))}}}
+
+
+def in_bytes(values: Iterable[float], rate: str = "") -> Figure:
+    """What a linear axis of bytes has whose values are in the unit that suits the greatest. @param rate as `/s`"""
+    return {"ticksuffix": scale_for(max(values, default=0.0), "B")[1] + rate}
+
+
+def scale(values: list[float], suffix: str) -> Figure:
+    """What an axis has for some values: it is logarithmic if they need it, with ticks enough to read.
+
+    @param suffix unit behind each tick's number, which plotly.js leaves out between decades
+    """
+    if not figures.wide(values):
+        return {"rangemode": "tozero"}
+    if suffix == "B":
+        digits = (1, 2, 5, 10, 20, 50, 100, 200, 500) if figures.few_decades(values) else (1, 10, 100)
+        ticks = [digit * factor for factor, _ in reversed(SCALES["B"]) for digit in digits]
+        return {"type": "log", "tickmode": "array", "tickvals": ticks,
+                "ticktext": [f"{digit}{name}" for _, name in reversed(SCALES["B"]) for digit in digits]}
+    if not (figures.few_decades(values) and suffix):
+        return {"type": "log", "dtick": "D2" if figures.few_decades(values) else 1}  # D2: 1, 2 and 5
+    decades = range(math.floor(math.log10(min(values))), math.ceil(math.log10(max(values))) + 1)
+    ticks = [float(f"{digit}e{decade}") for decade in decades for digit in (1, 2, 5)]
+    return {"type": "log", "tickmode": "array", "tickvals": ticks,
+            "ticktext": [text.with_prefix(tick) + suffix for tick in ticks]}
+
+
+def _x_axis(frame: Frame) -> Figure:
+    axis: Figure = {**AXIS, "title": title(frame.title), "tickangle": 0}
+    if frame.log:
+        axis["type"] = "log"
+    if frame.written:
+        axis.update({"tickmode": "array", "tickvals": figures.places(frame),
+                     "ticktext": [*map(literal, figures.tick_texts(frame))]})
+    return axis
+
+
+def _band(curve: Curve, lows: list[float], colour: str) -> Figure:
+    return {"type": "scatter", "mode": "lines", "x": curve.x + curve.x[::-1],
+            "y": curve.high + lows[::-1],
+            "fill": "toself", "fillcolor": f"{colour}2e", "line": {"width": 0, "color": colour},
+            "hoverinfo": "skip", "showlegend": False, "legendgroup": curve.label}
+
+
+def _line(curve: Curve, colour: str, unit: str, noun: str) -> Figure:
+    hover = [
+        f"{literal(value)}{', ' if curve.label else ''}{literal(curve.label)}<br><b>"
+        f"{interval(row.mean_, row.ci95, unit)}</b><br>p95 {human(row.p95, unit)}, max "
+        f"{human(row.max_, unit)}<br>{row.count_} {text.noun(row.count_, noun)}"
+        for value, row in zip(curve.texts, curve.rows.rename(columns={
+            "mean": "mean_", "max": "max_", "count": "count_"}).itertuples())]
+    return {"type": "scatter", "mode": "lines+markers", "x": curve.x,
+            "y": curve.mean, "name": curve.label, "legendgroup": curve.label,
+            "line": {"color": colour, "width": 2}, "marker": {"size": 6}, "text": hover,
+            "hovertemplate": "%{text}<extra></extra>"}
+
+
+def distribution(latencies: Mapping[str, pd.Series], noun: str) -> Figure:
+    """Distribution function of the latency of each operation or round, without a sweep."""
+    steps = [(name, *figures.distribution(values)) for name, values in latencies.items()]
+    return distributions(steps, "Distribution of latency", noun)
+
+
+def distributions(steps: list[tuple[str, list[float], list[float]]], heading: str,
+                  noun: str) -> Figure:
+    """Distribution functions of latency. @param steps name, values [s] and shares of each"""
+    everything = [value for _, values, _ in steps for value in values]
+    across = {**AXIS, **SECONDS, **scale(everything, SECONDS["ticksuffix"]), "title": title("latency")}
+    if "type" not in across:
+        across["range"] = [0, 1.03 * max(everything, default=1.0)]  # the last step is within
+    else:
+        across["range"] = [math.log10(0.93 * min(everything)), math.log10(1.07 * max(everything))]
+    data = [{"type": "scatter", "mode": "lines", "x": values, "y": shares, "name": name,
+             "legendgroup": name, "line": {"shape": "hv", "color": colour, "width": 2},
+             "hovertemplate": f"%{{y:.1%}} of {literal(name)} within %{{x:.4s}}s<extra></extra>"}
+            for (name, values, shares), colour in zip(steps, figures.CURVE_COLOURS)]
+    return {"data": data, "layout": {
+        **layout(heading),
+        "xaxis": across,
+        "yaxis": {**AXIS, "tickformat": "~%", "range": [0, 1.02],
+                  "title": title(f"{noun} at most this long")}}}
+
+
+def parts(bars: list[Bar], heading: str, x_title: str) -> Figure:
+    """What mean latencies are made of: stacked shares; `seconds` holds the same in seconds."""
+    bars = bars[:MAX_BARS]
+    grouped = any(bar.group for bar in bars)
+    inner = [literal(figures.tick_text(bar.text)) for bar in bars]
+    places: list[Any] = [[literal(bar.group) for bar in bars], inner] if grouped else inner
+    data = [_part(part, bars, places) for part in figures.PART_NAMES
+            if any(bar.parts.get(part) for bar in bars)]
+    seconds = [[bar.parts.get(part, 0.0) for bar in bars] for part in figures.PART_NAMES
+               if any(bar.parts.get(part) for bar in bars)]
+    if len(bars) <= MAX_TOTALS:
+        data.append({"type": "scatter", "mode": "text", "x": places, "y": [1.0] * len(bars),
+                     "text": [human(bar.whole, "s") for bar in bars], "hoverinfo": "skip",
+                     "textposition": "top center", "cliponaxis": False,
+                     "textfont": {"size": 10}})
+        seconds.append([bar.whole for bar in bars])
+    look = layout(heading)
+    look.update({
+        "barmode": "stack", "bargap": max(0.25, 1 - 0.17 * len(bars)),  # few bars are no wider
+        "xaxis": {**AXIS, "title": title(x_title), "showgrid": False,
+                  "type": "multicategory" if grouped else "category", "tickangle": 0},
+        "yaxis": {**AXIS, **as_shares()}})
+    top = 1.08 * max((bar.whole for bar in bars), default=0.0)
+    in_seconds = {**SECONDS, "title": title("mean latency"), "range": [0, top]}
+    return {"data": data, "layout": look, "seconds": {"y": seconds, "axis": in_seconds}}
+
+
+def as_shares() -> Figure:
+    """A vertical axis of shares."""
+    return {"tickformat": "~%", "ticksuffix": "", "title": title("share of latency"),
+            "range": [0, 1.08]}
+
+
+def _part(part: str, bars: list[Bar], places: list[Any]) -> Figure:
+    values = [bar.parts.get(part, 0.0) for bar in bars]
+    shares = [value / bar.whole if bar.whole else 0.0 for value, bar in zip(values, bars)]
+    return {"type": "bar", "x": places, "y": shares, "name": figures.PART_NAMES[part],
+            "legendgroup": figures.PART_NAMES[part],
+            "marker": {"color": figures.PART_COLOURS[part]},
+            "text": [f"{human(value, 's')} ({share:.0%})" for value, share in zip(values, shares)],
+            "textposition": "none", "hovertemplate": "%{fullData.name}: %{text}<extra></extra>"}
+
+
+def curve_legend(summary: pd.DataFrame, frame: Frame) -> list[tuple[str, str]]:
+    """Names and colours of the curves; none if there is but one."""
+    return [(label, colour) for label, colour in figures.colours_in(summary, frame).items() if label]
+
+
+def part_legend(bars: list[Bar]) -> list[tuple[str, str]]:
+    """Names and colours of the parts that occur."""
+    return [(name, figures.PART_COLOURS[part]) for part, name in figures.PART_NAMES.items()
+            if any(bar.parts.get(part) for bar in bars)]
+
+
+def over_time(data: list[Figure], heading: str, vertical: Figure,
+              faults: Sequence[tuple[float, str]] = (), lines: int = A_THIRD) -> Figure:
+    """What happened in the course of a run.
+
+    @param faults times [s] and names, each with a line, and with its name where that has room
+    @param lines of upright text that the figure has room for
+    """
+    shown = faults[:MAX_FAULTS]
+    times = [time for trace in data for time in trace["x"] if time is not None] + [time for time, _ in shown]
+    return {"data": data, "layout": {
+        **layout(heading), "xaxis": {**AXIS, "title": title("time [s]")}, "yaxis": {**AXIS, **vertical},
+        "shapes": [{"type": "line", "x0": time, "x1": time, "yref": "paper", "y0": 0, "y1": 1,
+                    "line": {"color": FAULT_COLOUR, "width": 1.2, "dash": "dash"}} for time, _ in shown],
+        "annotations": [{"x": time, "yref": "paper", "y": 1, "text": name, "textangle": -90, "showarrow": False,
+                         "xanchor": "right", "yanchor": "top", "font": {"size": 11}}
+                        for time, name in _readable(shown, (max(times, default=0.0) - min(times, default=0.0)) / lines)]}}
+
+
+def _readable(faults: Sequence[tuple[float, str]], width: float) -> list[tuple[float, str]]:
+    """Names beside their lines, those of one time below each other, without any that would run into a line before.
+
+    @param width of a line of text [s]
+    """
+    names: dict[float, list[str]] = {}
+    for time, name in faults:
+        names.setdefault(time, []).append(literal(name))
+    before = [-math.inf, *sorted(names)]
+    return [(time, "<br>".join(own)) for last, (time, own) in zip(before, sorted(names.items()))
+            if time - last >= len(own) * width]
+
+
+def step_edges(edges: np.ndarray) -> np.ndarray:
+    """The places of those edges of samples at which a curve over time has its steps, about MAX_POINTS of them.
+
+    Short samples are joined. One that is longer than a step stays by itself, so that nothing is drawn across it.
+    """
+    if len(edges) <= MAX_POINTS + 1:
+        return np.arange(len(edges))
+    steps = np.floor((edges - edges[0]) / (edges[-1] - edges[0]) * MAX_POINTS)
+    is_long = np.diff(edges) > (edges[-1] - edges[0]) / MAX_POINTS
+    return np.flatnonzero(np.append(True, np.diff(steps) > 0) | np.append(is_long, True))
+
+
+def literal(text: str) -> str:
+    """A text in which plotly.js finds no tag, entity or placeholder."""
+    return html.escape(text, quote=False).replace("%{", "&#37;{")
+
+
+def shortened(values: Iterable[float]) -> list[float]:
+    """Values to as many digits as can be seen."""
+    return [float(f"{value:.{DIGITS}g}") for value in values]
+
+
+def title(text: str) -> Figure:
+    """The title of an axis."""
+    return {"text": literal(text), "standoff": 10, "font": {"size": 13}}
+
+
+def layout(heading: str) -> Figure:
+    """What all figures look like."""
+    return {"title": {"text": f"<b>{literal(heading)}</b>", "x": 0.01, "xanchor": "left", "y": 0.965,
+                      "yanchor": "top", "font": {"size": 15}},
+            "font": FONT,
+            "margin": {"l": 70, "r": 20, "t": 56, "b": 56}, "height": 350, "showlegend": False,
+            "hoverlabel": {"font": FONT}}

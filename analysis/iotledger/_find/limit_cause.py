@@ -1,0 +1,183 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""What limits: why the first value beyond the limit fails, and what would help."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from typing import Callable, NamedTuple, Sequence
+
+from .._base.text import clipped, human, percent
+from .._subjects import failures
+from .._subjects.load import FAMILIES, FULL, Use
+from .limit_condition import USED, Clause, used_by
+from .limit_outcome import SENT, Outcome
+
+REMEDIES = {
+    "cpu": "twice the speed of the machines of the role {role}",
+    "thread": "twice the speed of a core of {node}",
+    "disk": "disks of the role {role} that are twice as fast",
+    "sending": "twice the rate of the link of {node}",
+    "receiving": "twice the rate of the link of {node}",
+    "trunk": "twice network.trunk.rate",
+    "outbox": "twice mqtt.maxInflightMessages",
+}
+KEYS = {"core": r"hosts\..*\.speed", "link": r"network\..*\.rate", "disk": r"hosts\..*Bandwidth"}  # that these change
+QUEUE, DROPPED = "mqtt.maxQueuedMessages", "dropped by the broker"
+PLAIN_CAUSES = re.compile(f"{DROPPED}|refused|denied|down$|crashed")  # of balance.csv; a timeout has a cause in turn
+NO_PARTS = ("latency", "cpu_time")  # among the times in a summary
+
+
+class Cause(NamedTuple):
+    """What limits."""
+
+    kind: str  # core, link, disk, queue, time-out, failure, clients or latency
+    text: str
+    remedy: str = ""  # that doubles what it can take
+    use: Use | None = None
+
+
+def find(over: Outcome, under: Outcome | None, broken: Sequence[Clause], probe: Callable[[], Cause | None],
+         key: str = "") -> Cause:
+    """@param over the trial just beyond the limit @param under that just within it @param broken clauses, in `over`
+    @param probe finds by further runs what holds a sender back @param key that is searched
+    """
+    for clause in broken:
+        if clause.quantity in USED and clause.is_upper:
+            return _of_use(used_by(clause, over)[0])
+    failure = _of_failures(over)
+    fails_more = over.answered < (under.answered if under else 1.0) - 0.005
+    if over.uses and over.uses[0].busy >= FULL:
+        cause = _of_use(over.uses[0])
+        is_sudden = under and all(use.busy < FULL * 0.8 for use in under.uses)  # those that gave up come back
+        if failure and fails_more and is_sudden and failure.kind == "time-out":
+            return cause._replace(kind="time-out", text=f"{failure.text}; they wait for {cause.text}")
+        return cause
+    latency = max((flow.rows["latency_s"].max() for flow in over.main), default=0.0)
+    outbox = next((use for use in over.uses if use.kind == "outbox" and use.wait > latency / 4), None)
+    is_loss = fails_more or any(clause.quantity in ("loss", "success") for clause in broken)
+    if is_loss and (lost := _of_balance(over, under)):
+        # A queue also overflows behind a full window, or under a load that grows it: then that is the cause.
+        if key == QUEUE or not (over.growth or (outbox and lost.kind == "queue")):
+            return lost
+    if held_back := probe():
+        return held_back
+    if outbox:
+        return of_outbox(outbox)
+    if failure and is_loss:
+        return failure
+    if over.sent < SENT:
+        return Cause("clients", f"the clients, which send only {percent(over.sent)} of the rate that is asked for",
+                     "twice workload.workers")
+    slowest = max(over.uses, key=lambda use: use.wait, default=None)
+    if slowest and slowest.wait > latency / 4 and not over.growth:  # full for a while only, as by a burst
+        same = [use for use in over.uses if (use.kind, use.role) == ("cpu", slowest.role)]
+        use = same[0] if slowest.kind == "inbox" and same else slowest
+        return _of_use(use)._replace(text=f"{use.name}, for which work waits up to {human(slowest.wait, 's')}")
+    if over.uses and over.uses[0].busy >= 0.5 and not over.growth:
+        return _of_use(over.uses[0])
+    for use in over.uses if not over.growth else ():
+        if use.peak >= FULL and use.kind in FAMILIES["link"]:  # a large message waits at its sender, not at the link
+            return _of_use(use)._replace(text=f"{use.name}, which is full at times ({percent(use.busy)} in all)")
+    return _of_parts(over, {clause.subject.lower() for clause in broken})
+
+
+def of_outbox(use: Use) -> Cause:
+    """A broker's in-flight window towards a subscriber."""
+    return Cause("queue", f"{use.name}, where messages wait up to {human(use.wait, 's')} until a subscriber has "
+                 "acknowledged those before: the in-flight window is full", REMEDIES["outbox"], use)
+
+
+def _of_use(use: Use) -> Cause:
+    kind = next((family for family, kinds in FAMILIES.items() if use.kind in kinds), "queue")
+    return Cause(kind, f"{use.name}, which is busy {percent(use.busy)} of the time",
+                 REMEDIES.get(use.kind, "").format(role=use.role, node=use.node), use)
+
+
+def _of_balance(over: Outcome, under: Outcome | None) -> Cause | None:
+    """The cause in the message balance whose share has risen most, if it needs no further explanation."""
+    def shares(outcome: Outcome) -> dict[str, float]:
+        rows = outcome.tables.balance[outcome.tables.balance["group"] != "attacker"]
+        return {str(cause): own["count"].sum() / rows["count"].sum() for cause, own in rows.groupby("cause") if cause}
+
+    before, after = shares(under) if under else {}, shares(over)
+    cause = max(after, key=lambda own: after[own] - before.get(own, 0.0), default="")
+    if not PLAIN_CAUSES.search(cause) or after[cause] <= before.get(cause, 0.0) or any(
+            flow.table in ("transactions", "requests", "streams", "operations") and not flow.rows["good"].all()
+            for flow in over.main):
+        return None
+    rows = over.tables.balance[over.tables.balance["cause"] == cause]
+    node, count = rows.groupby("node")["count"].sum().idxmax(), f"{rows['count'].sum():,}"
+    if cause == DROPPED:
+        return Cause("queue", f"a broker's queue for {node or 'a subscriber'}, which overflows ({QUEUE}); messages "
+                     f"{DROPPED}: {count}", f"twice {QUEUE}")
+    return Cause("failure", f"failed messages with the cause '{cause}': {count}{node and f', most of them at {node}'}")
+
+
+def _of_failures(outcome: Outcome) -> Cause | None:
+    """The most frequent bad end, with what events.csv says of it."""
+    ends: Counter[str] = Counter()
+    for flow in outcome.main:
+        column = "code" if flow.table == "transactions" else "outcome"
+        ends.update(flow.rows.loc[~flow.rows["good"], column].value_counts().to_dict())
+    if not ends:
+        return None
+    end, count = ends.most_common(1)[0]
+    reasons: Counter[str] = Counter()
+    for event, detail in zip(outcome.tables.events["event"], outcome.tables.events["detail"]):
+        if event == "failed" and (match := failures.FAILED.fullmatch(detail)):
+            reasons[match[2]] += int(match[1]) * (end in detail)
+        elif event not in failures.NO_REASONS:
+            reasons[f"{event}: {detail}"] += 1
+    reason = clipped(" ".join(reasons.most_common(1)[0][0].split())) if reasons else ""
+    is_late = re.search(r"(?i)time-?out|timed out|deadline|keep-alive", f"{end} {reason}")
+    share = count / sum(len(flow.rows) for flow in outcome.main)
+    return Cause("time-out" if is_late else "queue" if re.search(r"(?i)limit|full|dropped", reason) else "failure",
+                 f"{'a time-out: ' if is_late else ''}{percent(share)} end as {end}{reason and f' ({reason})'}")
+
+
+def _of_parts(outcome: Outcome, named: set[str]) -> Cause:
+    """Nothing is full: the step that takes longest. @param named flows that broken clauses are of"""
+    rows = outcome.summary
+    flows = [flow for flow in outcome.flows if flow.name.lower() in named] or outcome.main
+    names = tuple(f"{flow.name}." for flow in flows)
+    times = rows[rows["unit"] == "s"]
+    parts = times.loc[[name for name in times.index if name.startswith(names) and not name.endswith(NO_PARTS)]]
+    if parts.empty and outcome.growth:
+        return Cause("queue", "no machine or link is full, but a queue grows")
+    if parts.empty:
+        return Cause("latency", "nothing is full: the time goes to the links, by their rates, delays and losses")
+    part = parts["mean"].idxmax()
+    text = f"{part} takes {human(parts['mean'].max(), 's')} in the mean"
+    if outcome.growth:
+        return Cause("queue", f"no machine or link is full, but a queue grows: {text}")
+    blocks = outcome.tables.blocks
+    if re.search("commit|order", part) and len(blocks) and (blocks["reason"] == "timeout").mean() > 0.5:
+        return Cause("time-out", f"the time-out fabric.BatchTimeout, for which blocks wait: {text}")
+    return Cause("latency", f"nothing is full: {text}")
+
+
+def changes_key(cause: Cause, key: str) -> bool:
+    """Whether the remedy is to change the very key that is searched."""
+    if key in cause.remedy.split() or (key.endswith(".duty") and "duty" in cause.remedy):
+        return True
+    return bool(cause.use and cause.use.kind in FAMILIES.get(cause.kind, ()) and re.fullmatch(KEYS[cause.kind], key))
+
+
+def next_full(cause: Cause, under: Outcome) -> tuple[float, str]:
+    """By how much the remedy raises the load that can be taken, and what is full then, if anything is.
+
+    The use of each thing grows as the load does: the utilisation law.
+    """
+    def is_same(use: Use) -> bool:
+        own = cause.use
+        return bool(own and use.role == own.role and any(
+            {use.kind, own.kind} <= set(kinds) for kinds in FAMILIES.values()))
+
+    full = max((use.busy for use in under.uses if is_same(use)), default=1.0)
+    for use in under.uses:
+        if not is_same(use) and 2 * use.busy > full:
+            return max(full / use.busy, 1.0), use.name
+    return 2.0, ""

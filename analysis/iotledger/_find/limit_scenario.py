@@ -1,0 +1,144 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The scenarios of a value: a quick one to search with, and those that check what it has shown."""
+
+from __future__ import annotations
+
+import contextlib
+import math
+from typing import Any, Callable, Collection, Iterator, Mapping, NamedTuple
+
+from .._runs.scenario import Scenario
+from .._subjects.failures import groups_of
+from . import limit_length
+from .limit_condition import Demand
+from .limit_key import Key, at, tree_of
+from .limit_length import Tree, number
+
+SEGMENT = 1400  # [B] of payload that fit into one packet with all headers
+CRYPTO, FIDELITY, DURATION = "crypto.execution", "network.fidelity", "traffic.duration"
+# Expected CPU time [s] up to which a value is checked in the scenario as written, and of each check in its place.
+WHOLE_CHECK, PARTIAL_CHECK = 30.0, 10.0
+PACKET_STRETCH = 4.0  # times the length of a quick trial, for a check of its fidelity
+
+
+class Variant(NamedTuple):
+    """The scenario with a value of the key."""
+
+    value: float
+    scenario: Scenario
+    changes: Mapping[str, str]  # what else differs from the scenario as written
+    tree: Tree
+    written: float  # [s] the length as written, if this is shorter; else 0
+    is_prolonged: bool  # a round lasts longer than written
+    label: str = ""  # tells the folders of one value apart
+
+    @property
+    def is_as_written(self) -> bool:
+        """Whether its results are those of the scenario as written. Modelled cryptography takes the same time."""
+        return set(self.changes) <= {CRYPTO}
+
+    def with_settings(self, settings: Mapping[str, Any], label: str) -> Variant:
+        """The same with further keys set. @throws ScenarioError if they do not fit"""
+        return self._replace(scenario=self.scenario.at_point(settings), label=label,
+                             changes={**self.changes, **{key: str(value) for key, value in settings.items()}})
+
+
+class Variants:
+    """Makes the scenarios of each value. Each method throws ScenarioError if the value does not fit."""
+
+    def __init__(self, scenario: Scenario, key: Key, fixed: Collection[str] | None, demand: Demand):
+        """@param scenario without a sweep @param fixed keys that stay as they are; None: all but the searched one"""
+        self._scenario, self._key, self._fixed, self._demand = scenario, key, fixed, demand
+        self._tree = tree_of(scenario)
+
+    def quick(self, value: float) -> Variant:
+        """As cheap as it can be, and long enough for the condition."""
+        return self._make(value, 1.0, False, "")
+
+    def written(self, value: float) -> Variant:
+        """As the user would run it."""
+        return self._make(value, None, True, "written")
+
+    def checks(self, value: float, seconds: Callable[[Variant], float]) -> list[Variant]:
+        """The runs that a value has to pass: the scenario as written, or what comes closest in the time for it.
+
+        @param seconds expected CPU time of a run
+        """
+        quick = self.quick(value)
+        if quick.is_as_written:
+            return [quick]
+        with contextlib.suppress(ValueError):  # as written it has more messages than a run may have
+            written = self.written(value)
+            if seconds(written) <= WHOLE_CHECK:
+                return [quick, written] if quick.is_prolonged else [written]
+        stretch = PARTIAL_CHECK / seconds(quick)
+        found = [self._make(value, stretch, False, "longer") if stretch >= 2 and quick.written else quick]
+        if FIDELITY in quick.changes and (cost := seconds(self._make(value, 1.0, True, ""))) <= WHOLE_CHECK:
+            found.append(self._make(value, min(max(PARTIAL_CHECK / cost, 1.0), PACKET_STRETCH), True, "packets"))
+        return found
+
+    def _make(self, value: float, stretch: float | None, keeps_fidelity: bool, label: str) -> Variant:
+        """@param stretch times the length that the condition needs, up to the written one; None: the written one"""
+        tree = self._key.put(self._tree, value)
+        written = limit_length.of_run(tree)
+        changes = {}
+        if tree.get("crypto", {}).get("execution") == "real" and self._is_free(CRYPTO):
+            changes[CRYPTO] = "modelled"
+        if (not keeps_fidelity and FIDELITY not in self._scenario.core.written and self._is_free(FIDELITY)
+                and not self._needs_packets(tree)):
+            changes[FIDELITY] = "message"
+        if stretch and "traffic" in tree and self._is_free(DURATION):
+            duration = stretch * limit_length.of_traffic(tree, self._demand)
+            if duration + 1 <= number(tree["traffic"]["duration"]):
+                changes[DURATION] = tree["traffic"]["duration"] = f"{math.ceil(duration)}s"
+        settings: dict[str, Any] = dict(changes)
+        before = [limit_length.written_round(own) for own in self._rounds(tree)]
+        if stretch and all(self._is_free(f"workload.rounds{field}") for field in ("", ".txNumber", ".txDuration")):
+            changes.update(self._fit_rounds(tree, value, stretch))
+        gains = [limit_length.written_round(own) - length for own, length in zip(self._rounds(tree), before)]
+        settings.update(self._key.settings(tree))
+        return Variant(value, self._scenario.at_point(settings), changes, tree,
+                       written if DURATION in changes or min(gains, default=0.0) < 0 else 0.0,
+                       max(gains, default=0.0) > 0, label)
+
+    def _is_free(self, key: str) -> bool:
+        return self._fixed is not None and key not in (*self._fixed, self._key.name)
+
+    def _needs_packets(self, tree: Tree) -> bool:
+        """Whether message level would be wrong: for TCP's own keys, and for large messages on links that lose some."""
+        network = tree["network"]
+        is_lossy = any(number(link.get("loss")) > 0 for link in (network["link"], network["trunk"], *network["links"]))
+        sizes = [number(group["payload"]) for group in groups_of(tree, "traffic", "publishers")]
+        is_small = bool(sizes) and max(sizes) <= SEGMENT and not {"fabric", "keyVerification", "devices"} & set(tree)
+        name = self._key.name
+        return name.startswith("network.tcp.") or name.endswith((".mtu", ".loss", ".queue")) or (
+            is_lossy and not is_small)
+
+    def _round_places(self) -> list[tuple[str | int, ...]]:
+        """Where the key is the rate of a round."""
+        return [steps for steps in self._key.places if steps[:2] == ("workload", "rounds") and "rateControl" in steps]
+
+    def _rounds(self, tree: Tree) -> list[Tree]:
+        return [at(tree, steps[:3]) for steps in self._round_places()]
+
+    def _fit_rounds(self, tree: Tree, value: float, stretch: float) -> Iterator[tuple[str, str]]:
+        """Has rounds whose rate is searched last for some time: a few transactions at a high rate are only a burst."""
+        for steps in self._round_places():
+            rounds, place = tree["workload"]["rounds"], int(steps[2])
+            written = limit_length.written_round(rounds[place])
+            needed = limit_length.of_round(tree, value, written, self._demand)
+            if needed <= written <= stretch * needed + 1:
+                continue
+            seconds = math.ceil(stretch * needed if written > needed else needed)
+            count = rounds[place].get("txNumber")
+            if count is None or steps[-1] != "tps":
+                rounds[place].pop("txNumber", None)
+                changed, field, text = [rounds[place]], "txDuration", str(seconds)
+            else:  # earlier rounds of the same length may create what this one reads
+                changed = [own for own in rounds[:place + 1] if own.get("txNumber") == count]
+                field, text = "txNumber", str(math.ceil(seconds * value))
+            for own in changed:
+                own[field] = text
+                yield f"workload.rounds[{own['label']}].{field}", text

@@ -1,0 +1,152 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Runs the trials of a search, announces them, and judges what they show."""
+
+from __future__ import annotations
+
+import contextlib
+import math
+import warnings
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Callable, Sequence
+
+from .._base.points import file_name
+from .._base.progress import Progress
+from .._base.text import human, percent
+from .._runs import sweeps
+from .._store import manifest
+from .._store.tables import Tables
+from .._subjects.failures import groups_of
+from . import limit_condition, limit_cost, limit_length
+from .limit_condition import Clause
+from .limit_key import Key
+from .limit_outcome import GROWING, SENT, Outcome
+from .limit_scenario import Variant
+
+SATURATED = 0.97  # utilization at which a growing queue needs no longer run to be believed
+WORST = {"latency": math.inf, "loss": 1.0, "success": 0.0, "throughput": 0.0}  # of a flow without operations
+
+
+@dataclass(frozen=True)
+class Trial:
+    """A run, and how it meets the condition."""
+
+    variant: Variant
+    plan: sweeps.Plan
+    outcome: Outcome
+    measured: list[float]  # for each clause
+    broken: list[Clause]
+    overload: str  # why it would not last, if it would not
+
+    @property
+    def value(self) -> float:
+        """Of the key."""
+        return self.variant.value
+
+    @property
+    def holds(self) -> bool:
+        """Whether it meets the condition, and would last."""
+        return not self.broken and not self.overload
+
+    @property
+    def fails_surely(self) -> bool:
+        """Whether no run of the scenario as written could make its value pass."""
+        uses = self.outcome.uses
+        return not self.holds and (self.variant.is_prolonged or (
+            self.outcome.growth >= GROWING and bool(uses) and uses[0].busy >= SATURATED))
+
+
+@dataclass
+class Runner:
+    """Makes the runs of one search, each of them once."""
+
+    key: Key
+    clauses: Sequence[Clause]
+    load: Callable[[float], float]  # of a value
+    out: Path
+    jobs: int | None
+    progress: Callable[[], Progress | None]
+    say: Callable[[str], None] | None  # None: only a high cost is told, as a warning
+
+    def __post_init__(self) -> None:
+        self._made: dict[tuple[float, str], Trial] = {}
+        self._measured: list[limit_cost.Measured] = []  # of the first trial of each value
+        self._valid: set[Clause] = set()  # whose quantities a trial has had
+
+    def expect(self, variant: Variant) -> limit_cost.Cost:
+        """What a run will cost."""
+        return limit_cost.expect(variant.scenario, self.load(variant.value), self._measured,
+                                 ".parameters." in self.key.name)
+
+    def run(self, variants: Sequence[Variant], doing: str) -> list[Trial]:
+        """Runs side by side those that are new. @param doing the announcement, with {} for their values
+
+        @throws ValueError if the scenario has nothing that the condition names, and what `sweeps.make_runs` does
+        """
+        new = {_identify(own): own for own in variants if _identify(own) not in self._made}
+        if new:
+            values = " and ".join(dict.fromkeys(self.key.write(own.value) for own in new.values()))
+            self._announce(doing.replace("{}", values), list(new.values()))
+            for (identity, variant), plan in zip(new.items(), self._make(list(new.values()), values)):
+                self._made[identity] = self._judge(variant, plan)
+        return [self._made[_identify(own)] for own in variants]
+
+    def _announce(self, text: str, variants: Sequence[Variant]) -> None:
+        costs = [self.expect(own) for own in variants]
+        cost = limit_cost.Cost(max(own.seconds for own in costs), sum(own.memory for own in costs))
+        if self.say:
+            self.say(f"{text}: this takes {cost}; Ctrl-C keeps the trials so far" if cost.is_high else text)
+        elif cost.is_high:
+            warnings.warn(f"find is {text} for {self.key.name}: this takes {cost}", stacklevel=2)
+
+    def _make(self, variants: Sequence[Variant], values: str) -> list[sweeps.Plan]:
+        """Each is a sweep of one point, so that a run that is there is kept."""
+        plans = []
+        for own in variants:
+            scenario = own.scenario.copy().set("sweep", None)
+            name = file_name(f"{self.key.write(own.value)}{own.label and f'-{own.label}'}")
+            plans.append(sweeps.make_plan(scenario.core, self.out / "tries" / name, objects=scenario.objects))
+        with contextlib.ExitStack() as locks:
+            for plan in plans:
+                locks.enter_context(sweeps.locked(plan.out))
+            waiting = [task for plan in plans for task in sweeps.begin(plan, replace=True)]
+            costs = {task: cost for plan in plans for task, cost in plan.costs.items()}
+            length = max(limit_length.of_run(own.tree) for own in variants)
+            display = self.progress()
+            sweeps.make_runs(sweeps.Plan(self.out, [], 1, costs), waiting, self.jobs,
+                             progress=limit_cost.TrialProgress(display, values, length) if display else None)
+        return plans
+
+    def _judge(self, variant: Variant, plan: sweeps.Plan) -> Trial:
+        folder, demand = Path(plan.tasks[0].folder), limit_condition.demand(self.clauses)
+        publishers = [int(own["count"]) for own in groups_of(variant.tree, "traffic", "publishers")]
+        outcome = Outcome(Tables(folder, plan.points), demand.fatal_growth(variant.written), demand.tail, publishers)
+        measured = [self._measure(clause, outcome) for clause in self.clauses]
+        overload = (str(outcome.backlog) if outcome.backlog else
+                    f"a queue grows by {human(outcome.growth, 's')} each second" if outcome.growth else
+                    f"the clients send only {percent(outcome.sent)}" if outcome.sent < SENT else "")
+        load = self.load(variant.value)
+        if all(own.load != load for own in self._measured):
+            traffic = float(outcome.tables.resources[["rx_bytes", "tx_bytes"]].sum().sum()) / 2
+            self._measured.append(
+                limit_cost.Measured(variant.scenario, load, manifest.load(folder)["eventsExecuted"], traffic))
+        return Trial(variant, plan, outcome, measured,
+                     [clause for clause, own in zip(self.clauses, measured) if not clause.holds(own)], overload)
+
+    def _measure(self, clause: Clause, outcome: Outcome) -> float:
+        """A value with which a flow does not even begin, as when no client can connect, has the worst result."""
+        try:
+            value = limit_condition.measure(clause, outcome, self.clauses)
+        except ValueError:
+            is_expected = clause in self._valid or ("telemetry" in outcome.tables and not outcome.flows)
+            if is_expected and clause.quantity in WORST:
+                return WORST[clause.quantity]
+            raise
+        self._valid.add(clause)
+        return value
+
+
+def _identify(variant: Variant) -> tuple[float, str]:
+    return variant.value, repr(sorted(variant.changes.items()))

@@ -1,0 +1,349 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`find`: the greatest value of a key with which a condition holds, and what limits it."""
+
+from __future__ import annotations
+
+import csv
+import io
+import math
+import os
+import tempfile
+import warnings
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Callable, Collection, Mapping, NamedTuple, Sequence
+
+from .._base.points import ENDINGS
+from .._base.progress import Progress, for_caller
+from .._base.text import percent
+from .._results import merge
+from .._results.result import Result
+from .._runs import sweeps
+from .._runs.scenario import Scenario, ScenarioLike
+from .._subjects import load
+from . import limit_cause, limit_condition, limit_length, limit_probe, limit_search
+from .limit_condition import USED
+from .limit_key import Key
+from .limit_scenario import CRYPTO, DURATION, Variant, Variants
+from .limit_trial import Runner, Trial
+
+if TYPE_CHECKING:
+    import pandas
+
+MOST_TRIES = 10
+TABLE = "limit.csv"
+LONG_LEAP, SLOW_TRIAL = 30, 5.0  # times the greatest load so far, and expected CPU time [s]
+
+
+@dataclass(frozen=True)
+class Limit:
+    """What `find` has found. `print(limit)` says it in words."""
+
+    key: str
+    """Its whole name."""
+    value: float | None
+    """The last value with which the condition held, in seconds, bytes or bit/s. None if it held with none."""
+    beyond: float | None
+    """The nearest value with which it failed. None if it failed with none."""
+    kind: str
+    """What limits: core, link, disk, queue, time-out, failure, clients or latency. Empty if nothing has."""
+    cause: str
+    """The same in words."""
+    raised: float | None
+    """About where the limit would be if what limits could take twice as much. None if that cannot be told,
+    or if it is the key itself."""
+    tries: pandas.DataFrame = field(repr=False)
+    """The rows of limit.csv: one for each value that was tried."""
+    result: Result | None = field(repr=False)
+    """Tables and report of the run with `value`."""
+    text: str = field(repr=False)
+    """What the command prints."""
+    confirmed: bool = False
+    """Whether the condition held with `value` in a run of the scenario as written. If not, `text` says what was run."""
+
+    def __str__(self) -> str:
+        return self.text
+
+
+class _Verdict(NamedTuple):
+    """What is known of a value."""
+
+    trial: Trial  # that decides: one that failed, or the longest
+    checks: Sequence[Variant] = ()  # the runs that have checked it; none: it had only its quick trial
+
+    @property
+    def is_as_written(self) -> bool:
+        """Whether the scenario as written was run with it."""
+        return any(own.is_as_written for own in (self.trial.variant, *self.checks))
+
+
+class Search:
+    """Encloses a limit by quick trials, and then checks it in the scenario as written."""
+
+    def __init__(self, scenario: Scenario, key: str, condition: str, start: object = None, least: bool | None = None,
+                 fixed: Collection[str] | None = ()):
+        """Checks what is asked. @param fixed as `Variants` has it @throws ValueError"""
+        if scenario.axes:
+            warnings.warn(f"find leaves out the sweep over {', '.join(scenario.axes)}", stacklevel=3)
+        scenario = scenario.at_point({})
+        self.clauses = limit_condition.parse(condition)
+        self.key = Key.of(scenario, key)
+        self._condition = " ".join(condition.split())
+        self._is_least = self.key.is_relieving if least is None else least
+        self._variants = Variants(scenario, self.key, fixed, limit_condition.demand(self.clauses))
+        self._start = self.key.near(self.key.value if start is None else self.key.read(start))
+        self.changes = self._variants.quick(self._start).changes
+        self._quick: dict[float, Trial] = {}  # by value
+        self._verdicts: dict[float, _Verdict] = {}  # by value, in the order in which they were first tried
+        self._refusal = ""  # why the scenario takes no further value
+
+    def run(self, out: Path, most: int, jobs: int | None, progress: Callable[[], Progress | None],
+            say: Callable[[str], None] | None) -> Limit:
+        """Tries values, and writes limit.csv. @param say gets a line before and after each trial
+
+        @throws FileExistsError if the folder has other results, and what `Runner.run` does
+        """
+        runner = Runner(self.key, self.clauses, self._load, out, jobs, progress, say)
+        with sweeps.locked(out):
+            if (out / "scenario.yaml").exists():
+                raise FileExistsError(f"{out}: expected a folder for a search, found the results of a scenario")
+            variants = self._fitting([self._start], runner)
+            while variants:
+                for trial in runner.run(variants, "trying {}"):
+                    self._quick[trial.value] = trial
+                    self._note(_Verdict(trial), runner)
+                values = self._next(list(self._quick.values()), most - len(self._quick))
+                variants = self._shorten_leap(self._fitting(values, runner), runner)
+            return self._conclude(self._confirm(runner, most), runner)
+
+    def _confirm(self, runner: Runner, most: int) -> list[Trial]:
+        """Checks the two values that enclose the limit. If a check refutes one, the search goes on by checks.
+
+        @return the trials that the limit rests on
+        """
+        under, over = self._enclosing(list(self._quick.values()))
+        trusted = {own.value for own in self._quick.values()
+                   if own.fails_surely or (own is under and not own.holds)}  # too little throughput is no limit
+        values = [own.value for own in (under, over) if own and own.value not in trusted]
+        self._check(values, runner)
+        trusted.update(values)
+        if any(self._verdicts[value].trial.holds != self._quick[value].holds for value in values):
+            self._refusal, most = "", most - 1 + len(trusted)
+            for misses in range(most):
+                values = self._next([self._verdicts[value].trial for value in trusted], most - len(trusted), misses)
+                values = [own.value for own in self._fitting(values, runner)]
+                if not values:
+                    break
+                self._check(values, runner)
+                trusted.update(values)
+        return [own.trial for value, own in self._verdicts.items() if value in trusted]
+
+    def _check(self, values: Sequence[float], runner: Runner) -> None:
+        checks = {value: self._variants.checks(value, lambda own: runner.expect(own).seconds) for value in values}
+        is_whole = all(any(own.is_as_written for own in variants) for variants in checks.values())
+        trials = runner.run([own for variants in checks.values() for own in variants],
+                            f"checking {{}} {'in' if is_whole else 'closer to'} the scenario as written")
+        for value, variants in checks.items():
+            first, *others = (own for own in trials if own.value == value)
+            if first.variant.is_prolonged:  # as written the round is a burst, in which queues may grow
+                others = [own if own.variant.is_prolonged else replace(own, overload="") for own in others]
+            verdict = _Verdict(next((own for own in (first, *others) if not own.holds), first), variants)
+            self._note(verdict, runner, next((own for own in others if verdict.trial.holds), None))
+
+    def _note(self, verdict: _Verdict, runner: Runner, shown: Trial | None = None) -> None:
+        """Keeps what a value has shown, and says it if it is new. @param shown in place of the trial that decides"""
+        trial, known = verdict.trial, self._verdicts.get(verdict.trial.value)
+        self._verdicts[trial.value] = verdict
+        merge.write_text(runner.out / TABLE, self._table(runner.out))
+        if runner.say and not (known and known.trial is (shown or trial)):
+            again = "" if not known else "still " if known.trial.holds == trial.holds else "now "
+            runner.say(self._tell_try(shown or trial, again))
+
+    def _load(self, value: float) -> float:
+        """The load of a value, and the value of a load."""
+        return 1 / value if self._is_least else value
+
+    def _next(self, trials: Sequence[Trial], left: int, misses: int | None = None) -> list[float]:
+        loads = limit_search.next_loads([self._for_search(own) for own in trials], max(left, 0),
+                                        lambda load: self._load(self.key.near(self._load(load))), misses)
+        return [] if self._refusal else [self.key.near(self._load(load)) for load in loads]
+
+    def _fitting(self, values: Sequence[float], runner: Runner) -> list[Variant]:
+        """The quick trials of the values that the scenario takes; of two that are expensive, the first."""
+        variants = []
+        for value in values:
+            try:
+                variants.append(self._variants.quick(value))
+            except ValueError as error:
+                self._refusal = f"the scenario does not take {self.key.write(value)} ({error})"
+        return variants[:1] if any(runner.expect(own).is_high for own in variants) else variants
+
+    def _shorten_leap(self, variants: list[Variant], runner: Runner) -> list[Variant]:
+        """Goes half of a long way to a slow trial first: a window may be full long before any core or link is."""
+        known = max(map(self._load, self._quick))
+        if not variants or self._load(variants[0].value) < LONG_LEAP * known or (
+                runner.expect(variants[0]).seconds < SLOW_TRIAL):
+            return variants
+        halfway = self.key.near(self._load(math.sqrt(known * self._load(variants[0].value))))
+        return self._shorten_leap(self._fitting([halfway], runner), runner)
+
+    def _enclosing(self, trials: Sequence[Trial]) -> tuple[Trial | None, Trial | None]:
+        by_load = {self._load(own.value): own for own in trials}
+        under, over = limit_search.enclosing([self._for_search(own) for own in trials])
+        return by_load[under.load] if under else None, by_load[over.load] if over else None
+
+    def _for_search(self, own: Trial) -> limit_search.Try:
+        outcome = own.outcome
+        pressures = {f"{use.kind} {use.role}": use.busy for use in outcome.uses}
+        has_slope = sum(each.trial.holds for each in self._verdicts.values()) > 1  # a latency does not begin at 0
+        for clause, value in zip(self.clauses, own.measured):
+            if clause.is_upper and clause.bound > 0 and (clause.quantity in USED or has_slope):
+                pressures[clause.text] = value / clause.bound
+        served = outcome.answered * outcome.sent / (1 + outcome.growth)
+        # Too little throughput of a system that has room asks for more load, not for less.
+        is_idle = served > 0.98 and all((each.quantity, each.is_upper) == ("throughput", False) for each in own.broken)
+        return limit_search.Try(self._load(own.value), bool(own.overload or (own.broken and not is_idle)), pressures,
+                                served)
+
+    def _tell_try(self, own: Trial, again: str) -> str:
+        said = [f"{clause.text} {clause.tell(value)}" for clause, value in zip(self.clauses, own.measured)]
+        said += [own.overload] if own.overload else []
+        said += [f"{use.name.removeprefix('the ')} {percent(use.busy)}" for use in own.outcome.uses[:1]]
+        return f"{self.key.write(own.value):>10}  {again}{'holds' if own.holds else 'fails'}  {', '.join(said)}"
+
+    def _table(self, out: Path) -> str:
+        rows = []
+        for number, verdict in enumerate(self._verdicts.values(), 1):
+            own = verdict.trial
+            row: dict[str, Any] = {"try": number, self.key.name: self.key.write(own.value)}
+            if self.key.unit:
+                row[f"{self.key.name}_{ENDINGS[self.key.unit]}"] = f"{own.value:.12g}"
+            row["holds"] = int(own.holds)
+            for clause, value in zip(self.clauses, own.measured):
+                ending = f"_{ENDINGS[clause.unit]}" if clause.unit in ENDINGS else ""
+                row["_".join(clause.text.split()) + ending] = f"{value:.6g}"
+            row["growth"] = f"{own.outcome.growth:.3g}"
+            for family in load.FAMILIES:
+                use = load.fullest(own.outcome.uses, family)
+                row.update({f"fullest_{family}": use and use.node, f"{family}_busy": use and f"{use.busy:.4g}"})
+            rows.append({**row, "folder": own.plan.out.relative_to(out), "as_written": int(verdict.is_as_written)})
+        text = io.StringIO()
+        writer = csv.DictWriter(text, list(rows[0]), lineterminator="\n")
+        writer.writeheader()
+        writer.writerows(rows)
+        return text.getvalue()
+
+    def _conclude(self, trials: Sequence[Trial], runner: Runner) -> Limit:
+        from .._store import columns
+
+        under, over = self._enclosing(trials)
+        best = under if under and under.holds else None
+        cause = self._explain(over, under, runner) if over else limit_cause.Cause("", "")
+        lines = [self._tell_limit(best, over), *([self._tell_check(best, runner)] if best else []),
+                 *([f"what limits: {cause.text}"] if over else [])]
+        if best and not over:
+            lines += self._foretell(best)
+        raised = None
+        if best and cause.remedy and not limit_cause.changes_key(cause, self.key.name):
+            factor, then = limit_cause.next_full(cause, best.outcome)
+            raised = float(f"{self._load(self._load(best.value) * factor):.2g}")
+            raised = max(round(raised), 1) if self.key.is_whole else raised
+            then = then and f"; then {then} is full"
+            lines.append(f"{cause.remedy} would bring about {self.key.write(raised)}{then}")
+        if best:
+            sweeps.execute(best.plan, replace=True)  # its run is there: this makes the report
+        return Limit(self.key.name, best.value if best else None, over.value if over else None, cause.kind, cause.text,
+                     raised, columns.read(runner.out / TABLE), Result(best.plan.out) if best else None,
+                     "\n".join(lines), bool(best and self._verdicts[best.value].is_as_written))
+
+    def _explain(self, over: Trial, under: Trial | None, runner: Runner) -> limit_cause.Cause:
+        quick = self._quick.get(over.value, over)
+        return limit_cause.find(over.outcome, under.outcome if under else None, over.broken, lambda: limit_probe.find(
+            over if quick.holds else quick, self.clauses,
+            lambda variant, name: runner.run([variant], f"trying {{}} without {name}")[0]), self.key.name)
+
+    def _tell_check(self, best: Trial, runner: Runner) -> str:
+        verdict, value = self._verdicts[best.value], self.key.write(best.value)
+        if verdict.is_as_written:
+            return f"confirmed: it holds with {value} in the scenario as written"
+        runs = ", and with ".join(" and ".join(f"{key} {text}" for key, text in own.changes.items() if key != CRYPTO)
+                                  for own in verdict.checks)
+        longest = max(verdict.checks, key=lambda own: limit_length.of_run(own.tree))
+        missed = ", ".join(limit_length.left_out(longest.tree)) if DURATION in longest.changes else ""
+        try:
+            why = f"As written, a run takes {runner.expect(self._variants.written(best.value))}; --as-written makes it"
+        except ValueError as error:
+            why = f"As written, the scenario does not take it ({error})"
+        return f"not confirmed: {value} was run only with {runs}{missed and f', which may leave out {missed}'}. {why}"
+
+    def _foretell(self, last: Trial) -> list[str]:
+        """What would be full first beyond the last trial: of what has grown since the one before, the fullest."""
+        before = sorted((own.trial for own in self._verdicts.values()), key=lambda own: self._load(own.value))[-2:][0]
+        earlier = {(use.kind, use.role): use.busy for use in before.outcome.uses}
+        return [f"{use.name} is busy {percent(use.busy)} of the time there, and would be full at about "
+                f"{self.key.write(float(f'{self._load(self._load(last.value) / use.busy):.2g}'))}"
+                for use in last.outcome.uses if use.busy > 1.1 * earlier.get((use.kind, use.role), 1.0)][:1]
+
+    def _tell_limit(self, best: Trial | None, over: Trial | None) -> str:
+        name, write = self.key.name, self.key.write
+        if not best:
+            values = [value for value, own in self._verdicts.items() if not own.trial.holds]
+            span = f"from {write(min(values))} to {write(max(values))}"
+            more = "; more tries may find one" if over and self._can_scale(over.value, 0.5) else ""
+            return f"no limit: {self._condition} holds with no {name} {span}{'' if self._refusal else more}"
+        holds = f"{self._condition} holds {'down' if self._is_least else 'up'} to {name} {write(best.value)}"
+        if not over:
+            why = "more tries may find one" if self._can_scale(best.value, 2) else "the key goes no further"
+            return f"no limit: {holds}; {self._refusal or why}"
+        ratio = self._load(over.value) / self._load(best.value)
+        is_close = ratio <= limit_search.CLOSE or (self.key.is_whole and abs(over.value - best.value) == 1)
+        more = "" if is_close else "; more tries would come closer"
+        return f"limit: {holds}, and fails with {write(over.value)}{more}"
+
+    def _can_scale(self, value: float, factor: float) -> bool:
+        """Whether the key has a value beyond this one, towards some times its load."""
+        return self.key.near(self._load(self._load(value) * factor)) != value
+
+
+def find(scenario: ScenarioLike, key: str, condition: str, *, start: float | str | None = None,
+         least: bool | None = None, tries: int = MOST_TRIES, as_written: bool = False, jobs: int | None = None,
+         out: str | os.PathLike[str] | None = None, devices: Mapping[str, Any] | None = None,
+         progress: bool = False) -> Limit:
+    """Searches the greatest value of a key with which a condition holds, to within 5 %, and names what limits it.
+
+        limit = il.find("scenarios/telemetry.yaml", "traffic.publishers.count", "p95 latency < 1s")
+        print(limit.value, limit.cause)
+
+    A value also fails if a queue still grows at the end of its run. Quick trials enclose the limit, and a run of the
+    scenario as written confirms it. Where that would take too long, `confirmed` is False.
+
+    Args:
+        scenario: A `Scenario`, a file, or a dict that says what a file would. Its sweep is left out.
+        key: A key that holds a number, or enough of its name. In a list, name the entry: `workload.rounds[create].tps`.
+        condition: Clauses that `and` joins, on latency, loss, success, throughput, cpu, link, disk, memory, or any
+            quantity of the summary: `p99 latency < 250ms and broker cpu < 70%`.
+        start: The first value to try. By default, that of the scenario.
+        least: Whether to search the least value instead. By default it does so for keys of which more helps, such as
+            a link's rate, a machine's cores or a publisher's interval.
+        tries: Values to try at most; as many again if a check refutes the limit.
+        as_written: Whether to change nothing but the key. Otherwise trials are at message level where that is
+            right, and last as long as the condition needs.
+        jobs: Processes at a time. By default, one for each core; the search uses two at most.
+        out: Folder for limit.csv and the tries. A repeated call keeps the runs that are there.
+        devices: As in `run`.
+        progress: Whether to print a line before and after each trial, and show how far it is.
+
+    Raises:
+        ValueError: The key or the condition does not fit the scenario.
+        SweepError: A run has failed.
+    """
+    search = Search(Scenario.of(scenario, devices), key, condition, start, least, None if as_written else ())
+    temporary = tempfile.TemporaryDirectory(prefix="iot-ledger-") if out is None else None
+    limit = search.run(Path(temporary.name if temporary else out or ""), tries, jobs,
+                       lambda: for_caller() if progress else None,
+                       (lambda line: print(line, flush=True)) if progress else None)
+    if limit.result:
+        limit.result.temporary_folder = temporary
+    return limit

@@ -1,0 +1,48 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Keeps the import paths of earlier releases, such as `iotledger.sequence`: each is the same object as its module."""
+
+from __future__ import annotations
+
+import importlib
+import sys
+from importlib.machinery import ModuleSpec
+from types import ModuleType
+
+_MODULES = {  # by the package that they are in now
+    "_base": "blame described interrupts places points progress quantities text traces",
+    "_store": "columns folders idle_samples inputs manifest measures mentions modules parquet records relocation "
+              "stored tables whole",
+    "_figures": "chart chart_drawing figures plots report_figures report_page",
+    "_subjects": "attacks balance blocks conflicts course deliveries devices energy events failover failures guests "
+                 "handshakes load operations outages outcomes publishes reconnects requests resources rounds sequence "
+                 "slowest streams telemetry transactions",
+    "_results": "merge report result summary",
+    "_parts": "answers chaincode listeners mistakes node own_code parts script_objects tasks values verifier world",
+    "_runs": "block_export executors key_places ledger_library partition_processes partition_ranks partition_tables "
+             "partitions scenario session single sweeps worker worker_parts workers",
+    "_find": "limit_backlog limit_cause limit_condition limit_cost limit_key limit_length limit_outcome limit_probe "
+             "limit_scenario limit_search limit_trial limits",
+    "_compare": "comparison comparison_plot comparison_text pairing ratios",
+    "_serve": "serve serve_address serve_files serve_sockets serving",
+    "_bench": "bench bench_answer bench_goals bench_ledger bench_peers bench_python bench_scale",
+    "_calibrate": "broker_calibration broker_fit broker_load broker_profile mosquitto",
+}
+PATHS = {f"iotledger.{name}": f"iotledger.{package}.{name}" for package, names in _MODULES.items()
+         for name in names.split()}
+
+
+class Finder:
+    """A finder and loader for `sys.meta_path`."""
+
+    def find_spec(self, name: str, path: object = None, target: object = None) -> ModuleSpec | None:
+        """Knows the earlier paths only."""
+        return ModuleSpec(name, self) if name in PATHS else None  # type: ignore[arg-type]
+
+    def create_module(self, spec: ModuleSpec) -> None:
+        """Python makes a placeholder."""
+
+    def exec_module(self, module: ModuleType) -> None:
+        """Puts the module in the place of the placeholder."""
+        sys.modules[module.__name__] = importlib.import_module(PATHS[module.__name__])

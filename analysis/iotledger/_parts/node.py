@@ -1,0 +1,282 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""A device, as its program sees it."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Coroutine
+from typing import Any, Callable, cast
+
+from .. import _core
+from . import mistakes
+from .answers import ACKS, Ack, Message, Reply, Transaction, Verdict, make_verdict
+from .tasks import Crashed, Future, Participant, Stage
+from .values import Duration, Size, seconds, size_of, to_bytes, to_cell, to_text
+
+
+class _Receiving(Future[Message | None]):
+    __slots__ = ("filter",)
+    filter: str | None
+
+    def _abandon(self) -> None:
+        self._finish()  # so that it takes no message
+
+
+class Node(Participant):
+    """A device. Its program is an `async def` that gets the node, and after it the scenario's parameters:
+
+        async def meter(node: il.Node, period: str = "10s") -> None:
+            while True:
+                await node.sleep(period)
+                ack = await node.publish(f"meter/{node.number}", 42, qos=1)
+                node.record(wait_s=ack.latency)
+
+    What a method returns has begun already: a program that does not need the result need not await it. When the
+    node crashes, `Crashed` is raised in its tasks. After a restart the program begins again.
+    """
+
+    restarts: int
+    """How often the program has begun again."""
+    disk: dict[str, Any]
+    """What a program puts here outlasts a crash."""
+
+    def __init__(self, stage: Stage, name: str, number: int, device: _core.Device, qos: int):
+        """The simulation makes nodes; a program does not."""
+        super().__init__(stage, "device", name, number, device)
+        self.restarts = 0
+        self.disk = {}
+        self._device = device
+        self._publish = cast(Callable[..., bool], device.make_publish(to_bytes, Ack, ACKS))
+        self._qos = qos
+        self._inbox: deque[Message] | None = None  # an empty one takes 600 B
+        self._receivers: list[_Receiving] = []
+        self._connection: Future[None] | None = None
+        self._loss: Future[str] | None = None
+
+    @property
+    def is_connected(self) -> bool:
+        """Whether the device has a connection to its broker, as far as it knows."""
+        return self._device.is_connected()
+
+    def publish(self, topic: str, payload: Any = b"", qos: int | None = None, *, size: Size = 0,
+                retain: bool = False, timeout: Duration | None = None) -> Future[Ack]:
+        """Publishes a message: `ack = await node.publish("plant/oven", 200, qos=1)`.
+
+        `payload` is bytes, a text, a number, or what JSON can say. Zeros fill it up to `size`. They take no memory
+        on their way, and the programs that receive the message share one copy of it.
+        `qos` is the scenario's `mqtt.qos` by default. Without a connection, a message of QoS 0 is lost, and another
+        waits for the next one. After `timeout` the program has its answer, but the message stays under way.
+        """
+        if qos is None:
+            qos = self._qos
+        elif qos not in (0, 1, 2):
+            raise ValueError(f"expected qos 0, 1 or 2, got {qos!r}")
+        if type(topic) is not str:
+            topic = _text(topic, "topic")
+        future: Future[Ack] = Future()
+        if timeout is not None:
+            time = seconds(timeout)
+            self._run.after(time, lambda: future._finish(Ack("timeout", time)))
+        if self._publish(topic, payload, size_of(size) if size else 0, qos, retain, future):
+            self._count_instant(not self.is_connected)
+        return future
+
+    def subscribe(self, topic: str, qos: int | None = None) -> Future[bool]:
+        """Subscribes to a topic or a filter such as `plant/#`. The result is whether the broker has granted it.
+
+        The device subscribes again by itself after a lost connection.
+        """
+        if qos not in (None, 0, 1, 2):
+            raise ValueError(f"expected qos 0, 1 or 2, got {qos!r}")
+        future: Future[bool] = Future()
+        self._count_instant()
+        self._device.subscribe(_text(topic, "topic"), self._qos if qos is None else qos, future._finish)
+        return future
+
+    def unsubscribe(self, topic: str) -> None:
+        """Ends the subscription of this topic or filter."""
+        self._device.unsubscribe(_text(topic, "topic"))
+
+    def receive(self, timeout: Duration | None = None, *, topic: str | None = None) -> Future[Message | None]:
+        """The next message, or None after `timeout`: `message = await node.receive("5s")`.
+
+        Messages wait in their order until a task takes them. With `topic`, a name or a filter, it takes only those.
+        """
+        future = _Receiving()
+        future.filter = None if topic is None else _text(topic, "topic")
+        time = None if timeout is None else seconds(timeout)
+        for place, message in enumerate(self._inbox or ()):
+            if self._inbox and _fits(future.filter, message):
+                del self._inbox[place]
+                future._finish(message)
+                return future
+        if len(self._receivers).bit_count() == 1:  # only at powers of two, so that many do not take quadratic time
+            self._receivers = [other for other in self._receivers if not other.done]
+        if (is_step := time is not None and time < 1e-9) or self._receivers:
+            self._count_instant(is_step)
+        self._receivers.append(future)
+        if time is not None:
+            self._run.after(time, future._finish)
+        return future
+
+    def connected(self) -> Future[None]:
+        """Waits until the device has a connection to its broker; not at all if it has one."""
+        future = self._connection or Future()
+        self._count_instant(self.is_connected)
+        if self.is_connected:
+            future._finish()
+        else:
+            self._connection = future
+        return future
+
+    def lost(self) -> Future[str]:
+        """Waits until the device next loses its connection to the broker. The result says why."""
+        self._count_instant()
+        self._loss = self._loss or Future()
+        return self._loss
+
+    def verify(self, owner: str) -> Future[Verdict]:
+        """Verifies a public key by the strategy of `keyVerification`: `if await node.verify("device3"): ...`.
+
+        `owner` is a device of that section, one of `devices`, or a topic of SSCP. A device verifies one key at a
+        time, and only once all keys are in place.
+        """
+        return self._verify(owner, None, 0)
+
+    def send(self, owner: str, payload: Any = b"", *, size: Size = 0) -> Future[Verdict]:
+        """Verifies a key as `verify` does, and if it is right sends `payload` encrypted with it.
+
+        A program on the other device gets the payload by `receive`.
+        """
+        return self._verify(owner, to_bytes(payload), size_of(size))
+
+    def submit(self, function: str, *arguments: Any) -> Future[Transaction]:
+        """Has a call of the chaincode endorsed, ordered and committed: `await node.submit("report", node.name, 7)`.
+
+        The chaincode gets each argument as a text.
+        """
+        return self._invoke(function, arguments, False)
+
+    def evaluate(self, function: str, *arguments: Any) -> Future[Transaction]:
+        """Has one peer run a function of the chaincode. Nothing is written."""
+        return self._invoke(function, arguments, True)
+
+    def call(self, service: str, *arguments: Any, method: str = "PUT") -> Future[Reply]:
+        """Asks a service of the platform: `reply = await node.call("light", "on")`. Each argument becomes a text."""
+        future: Future[Reply] = Future()
+        self._count_instant()
+        self._device.call(_text(service, "service"), _text(method, "method"),
+                          [to_bytes(argument).decode() for argument in arguments],
+                          lambda *values: future._finish(Reply(*values)))
+        return future
+
+    def record(self, /, **cells: Any) -> None:
+        """Adds a row to devices.csv, which summary and report show: `node.record(reading=7, wait_s=0.2)`.
+
+        The time and the node are added. A name that ends in `_s` or `_bytes` has that unit.
+        """
+        self._count_instant()
+        self._device.record([(name, to_cell(value)) for name, value in cells.items()])
+
+    def _verify(self, owner: str, data: bytes | None, size: int) -> Future[Verdict]:
+        future: Future[Verdict] = Future()
+        self._count_instant(True)
+        self._device.verify(_text(owner, "owner"), data, size, lambda *values: future._finish(make_verdict(*values)))
+        return future
+
+    def _invoke(self, function: str, arguments: tuple[Any, ...], is_read_only: bool) -> Future[Transaction]:
+        future: Future[Transaction] = Future()
+        self._count_instant()
+
+        def take(ok: bool, code: str, value: bytes, *others: Any) -> None:
+            future._finish(Transaction(ok, code, to_text(value), *others))
+
+        self._device.invoke([to_bytes(part) for part in (_text(function, "function"), *arguments)], is_read_only, take)
+        return future
+
+    def _rest(self) -> None:
+        super()._rest()
+        if not self._is_stopping:
+            self._device.finish()
+
+
+def _text(value: Any, name: str) -> str:
+    if not isinstance(value, str):
+        raise TypeError(f"{name}: expected a text, got {value!r}")
+    return value
+
+
+def _fits(topic_filter: str | None, message: Message) -> bool:
+    """Whether a receiver takes a message (MQTT 5.0, 4.7.1)."""
+    if topic_filter is None or topic_filter == message.topic:
+        return True
+    wanted, levels = topic_filter.split("/"), message.topic.split("/")
+    if wanted[-1] == "#":
+        wanted.pop()
+        levels = levels[:len(wanted)]
+    return len(wanted) == len(levels) and all(want in ("+", level) for want, level in zip(wanted, levels))
+
+
+class Firmware:
+    """Runs a program on a node. The simulator calls these methods, as those of its DeviceProgram."""
+
+    def __init__(self, node: Node, make: Callable[[], Callable[[Node], Coroutine[Any, Any, Any]]]):
+        """@param make returns the program, anew for each start"""
+        self.node = node
+        self.make = make
+        self.starts = 0
+
+    def start(self) -> None:
+        """Begins the program."""
+        node = self.node
+        node.restarts = self.starts
+        self.starts += 1
+        try:
+            program = self.make()
+            coroutine = program(node)
+            if not isinstance(coroutine, Coroutine):
+                raise mistakes.not_async(program, coroutine)
+            task = node._add(coroutine)
+        except BaseException as error:
+            node._fail(error)
+        else:
+            task._step()
+
+    def stop(self, has_crashed: bool) -> None:
+        """Ends it."""
+        node = self.node
+        node._stop(Crashed if has_crashed else GeneratorExit)
+        node._inbox, node._receivers, node._connection, node._loss = None, [], None, None
+
+    def take_message(self, topic: str, payload: bytes, qos: int, retain: bool) -> None:
+        """Hands a message to who waits for it."""
+        self._deliver(Message(topic, payload, self.node.now, qos, retain))
+
+    def take_data(self, sender: str, payload: bytes) -> None:
+        """Does the same with data that was encrypted for the node."""
+        self._deliver(Message("", payload, self.node.now, sender=sender))
+
+    def take_connection(self) -> None:
+        """Wakes who waits for a connection."""
+        future, self.node._connection = self.node._connection, None
+        if future:
+            future._finish()
+
+    def take_loss(self, why: str) -> None:
+        """Wakes who waits for its loss."""
+        future, self.node._loss = self.node._loss, None
+        if future:
+            future._finish(why)
+
+    def _deliver(self, message: Message) -> None:
+        node = self.node
+        for receiver in node._receivers:
+            if not receiver.done and _fits(receiver.filter, message):
+                node._receivers.remove(receiver)  # which would keep the message
+                receiver._finish(message)
+                return
+        if node._inbox is None:
+            node._inbox = deque()
+        node._inbox.append(message)

@@ -1,0 +1,239 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Finds the Python code that a scenario names, and tells whether results were made with the same.
+
+A module of the user's is read anew from its source for each run, and Python's own caches are left out: they miss a
+change within the same second, and all changes of a module that is imported already.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import hashlib
+import importlib
+import inspect
+import linecache
+import os
+import sys
+import threading
+from functools import partial
+from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
+from pathlib import Path
+from types import CodeType, ModuleType
+from typing import Any, Iterator, Mapping, NamedTuple, Sequence
+
+from .. import _core
+from .._base.blame import blame
+from .._store.modules import FOLDER, is_users, locate, name_of
+from .parts import Recipe
+from .script_objects import Objects
+
+_ACTIVE = threading.RLock()  # a process has one `sys.modules`
+
+
+class Use(NamedTuple):
+    """Where a scenario names a part, as `_core.Scenario.own_parts` has it."""
+
+    kind: str
+    name: str
+    key: str
+    place: str  # file and line
+    parameters: Any
+
+
+def uses_of(scenario: _core.Scenario) -> list[Use]:
+    """Those of a scenario without a sweep."""
+    return [Use(*row) for row in scenario.own_parts]
+
+
+class _Loader(SourceFileLoader):
+    """Compiles a module from its source, and keeps that."""
+
+    sources: dict[str, bytes]
+
+    def get_code(self, fullname: str) -> CodeType:
+        source = self.sources[self.path] = self.get_data(self.path)
+        linecache.checkcache(self.path)
+        code: CodeType = compile(source, self.path, "exec", dont_inherit=True)
+        return code
+
+
+class OwnCode:
+    """The user's modules of one run. They are in `sys.modules` only within `active`."""
+
+    importer: int | None = None  # the thread that is importing a module of the user's
+
+    def __init__(self, uses: Sequence[Use], objects: Objects):
+        """@param objects of a script, which the scenario names"""
+        self.sources: dict[str, bytes] = {}  # of the modules that were read, by path
+        self._objects = objects
+        self._files = {use.name: locate(use.name) for use in uses if use.name and use.name not in objects}
+        self._roots = list(dict.fromkeys(str(found.root) for found in self._files.values() if found))
+        # The current folder does not come first in `sys.path` merely because a named module was found there.
+        self._first = list(dict.fromkeys(str(found.root) for name, found in self._files.items()
+                                         if found and (found.root != Path.cwd() or locate(name, sys.path))))
+        self._tops = {found.module.partition(".")[0]: [str(found.root)] for found in self._files.values() if found}
+        self._modules: dict[str, ModuleType] = {}
+        self._names: list[str] = []  # of the modules that are ours, or are to be
+        self._used: list[Any] = []  # of the objects
+        roots = tuple(os.path.join(root, "") for root in self._roots)
+        for name, module in list(sys.modules.items()) if roots else ():
+            path = vars(module).get("__file__") if isinstance(module, ModuleType) else None
+            if name != "__main__" and (name.partition(".")[0] in self._tops or path and path.startswith(roots)
+                                       and is_users(path)):
+                self._names.append(name)
+
+    @contextlib.contextmanager
+    def active(self) -> Iterator[None]:
+        """Has `import` find the user's modules as this run has read them, and then no more.
+
+        The current folder is searched only here, and last: a file in it must not replace a module of a library,
+        unless the scenario names it.
+        """
+        with _ACTIVE:
+            current = os.getcwd()
+            sys.path.append(current)
+            try:
+                yield from self._activate()
+            finally:
+                sys.path[:] = [folder for folder in sys.path if folder is not current]
+
+    def _activate(self) -> Iterator[None]:
+        others = {name: sys.modules.pop(name) for name in self._names if name in sys.modules}
+        sys.modules.update(self._modules)
+        sys.path[:0] = self._first
+        sys.meta_path.insert(sys.meta_path.index(PathFinder), self)
+        try:
+            yield
+        finally:
+            sys.meta_path.remove(self)
+            for root in self._first:
+                with contextlib.suppress(ValueError):
+                    sys.path.remove(root)
+            self._modules = {name: sys.modules.pop(name) for name in self._names if name in sys.modules}
+            sys.modules.update(others)
+
+    def find_spec(self, name: str, path: Sequence[str] | None, target: ModuleType | None = None) -> ModuleSpec | None:
+        """Called by `import`."""
+        spec = PathFinder.find_spec(name, self._tops.get(name, path), target)
+        if spec and spec.origin and is_users(spec.origin):
+            loader = spec.loader = _Loader(name, spec.origin)
+            loader.sources = self.sources
+            self._names.append(name)
+        return spec
+
+    def load(self, use: Use) -> Recipe:
+        """The part that a scenario names. Call it within `active`.
+
+        @throws ScenarioError if there is none that fits; whatever its module raises
+        """
+        if not use.name:
+            raise _refusal(use, "MODULE:NAME of a program, or a script that gives one", "nothing")
+        if use.name in self._objects:
+            part = self._objects[use.name]
+            self._used.append(part)
+        else:
+            part = self._import(use)
+        recipe = Recipe(use.kind, part)
+        try:
+            recipe.check(use.parameters or {})
+        except TypeError as error:
+            expected, _, why = str(error).partition("): ")
+            raise _refusal(use, f"{expected})" if why else expected, hint=why) from None
+        return recipe
+
+    def _import(self, use: Use) -> Any:
+        name, _, attribute = use.name.rpartition(":")
+        found = self._files[use.name]
+        if name == "python":
+            raise _refusal(use, "MODULE:NAME", hint="this name stands for an object that only its script has")
+        outer, OwnCode.importer = OwnCode.importer, threading.get_ident()
+        try:
+            importlib.invalidate_caches()
+            part: Any = importlib.import_module(found.module if found else name)
+        except BaseException as error:
+            missing = error.name if isinstance(error, ModuleNotFoundError) else None
+            if not found and (name.endswith(".py") or missing and f"{name}.".startswith(f"{missing}.")):
+                raise _refusal(use, "a module beside the scenario or on Python's path",
+                               hint=f"there is no {name if name.endswith('.py') else name + '.py'}") from None
+            if not isinstance(error, KeyboardInterrupt):
+                blame(error, f"while {use.name} was loaded for {use.key}")
+            raise
+        finally:
+            OwnCode.importer = outer
+        path = getattr(part, "__file__", None)
+        if found and path and not os.path.samefile(path, found.path):
+            raise _refusal(use, "modules of different names", hint=f"{path} has this name, too")
+        if path and path.endswith(".py") and path not in self.sources:  # it is installed
+            self.sources[path] = Path(path).read_bytes()
+        for step in attribute.split("."):
+            if not hasattr(part, step):
+                known = [own for own, value in vars(part).items() if not own.startswith("_")
+                         and getattr(value, "__module__", None) == getattr(part, "__name__", "")]
+                raise _refusal(use, "a function or class of that module", hint=f"it has {', '.join(known) or 'none'}")
+            part = getattr(part, step)
+        return part
+
+    def modules(self) -> dict[str, bytes]:
+        """The sources of the modules that were read, by `name_of`."""
+        return {name_of(path, self._roots): source for path, source in self.sources.items()}
+
+    def keep(self, folder: Path) -> dict[str, str]:
+        """Writes the sources into a run's results. @return SHA-256 of the modules that were read, by `name_of`"""
+        scripts = {name_of(path, self._roots): text.encode()
+                   for part in self._used for path, text in sources_of(part).items()}
+        modules = self.modules()
+        for name, source in {**scripts, **modules}.items():
+            target = folder / FOLDER / name
+            target.parent.mkdir(parents=True, exist_ok=True)
+            target.write_bytes(source)
+        return {name: hashlib.sha256(source).hexdigest() for name, source in modules.items()}
+
+
+def _refusal(use: Use, expected: str, got: str = "", hint: str = "") -> _core.ScenarioError:
+    got = got or repr(use.name.rpartition("/")[2].replace(".py:", ":"))
+    return _core.ScenarioError(f"{use.place}: {use.key}: expected {expected}, got {got}{f' ({hint})' if hint else ''}")
+
+
+def with_script(uses: Sequence[Use], objects: Objects) -> Objects:
+    """The objects, and the parts that a scenario names in the script that runs: to import that would run it again.
+
+    @throws RuntimeError within the import of a module that a scenario names
+    """
+    if OwnCode.importer == threading.get_ident():
+        raise RuntimeError("a module that a scenario names begins a run when it is imported; "
+                           "put that below 'if __name__ == \"__main__\":'")
+    script = sys.modules["__main__"]
+    path = os.path.realpath(getattr(script, "__file__", None) or "")
+    found = Objects(objects)
+    for use in uses:
+        name, _, attribute = use.name.rpartition(":")
+        if use.name not in found and hasattr(script, attribute):
+            module = locate(use.name)
+            if name == "__main__" or module and os.path.realpath(module.path) == path:
+                found[use.name] = getattr(script, attribute)
+    return found
+
+
+def sources_of(part: Any) -> Mapping[str, str]:
+    """The text of the script or of the notebook's cell in which an object was written, by the name of its file."""
+    while isinstance(part, partial):
+        part = part.func
+    members = [part] if inspect.isroutine(part) else vars(part if inspect.isclass(part) else type(part)).values()
+    paths = dict.fromkeys(member.__code__.co_filename for member in members if hasattr(member, "__code__"))
+    for path in paths:
+        linecache.checkcache(path)
+    return {path: text for path in paths if (text := "".join(linecache.getlines(path)))}
+
+
+def check(uses: Sequence[Use], objects: Objects) -> dict[str, bytes]:
+    """Loads parts, to refuse before a sweep what its runs would fail of.
+
+    @return as `OwnCode.modules` @throws as `OwnCode.load`
+    """
+    code = OwnCode(uses, objects)
+    with code.active():
+        for use in {(use.kind, use.name, *(use.parameters or ())): use for use in uses}.values():
+            code.load(use)
+    return code.modules()

@@ -1,0 +1,279 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""How the simulator's calls reach the functions and classes that users write, for each kind of part."""
+
+from __future__ import annotations
+
+import inspect
+import re
+from functools import partial
+from typing import Any, Callable, Iterator, Mapping, NamedTuple
+
+from .. import _core
+from . import chaincode, mistakes
+from .answers import Refused
+from .node import Firmware, Node
+from .tasks import MOST_AT_ONCE, Crashed, Participant, Stage
+from .values import seconds, to_bytes
+from .verifier import Strategy, Verifier
+from .world import World
+
+Parameters = Mapping[str, Any]
+NODE = "node"  # the parameter by which a part asks for its Participant
+LONGEST = 1e9  # [s] the simulator takes no longer times
+
+
+class Request(NamedTuple):
+    """What the handler of a service is asked."""
+
+    service: str
+    method: str
+    arguments: list[str]
+
+
+class Load(NamedTuple):
+    """What a rate controller knows of its worker's round. Each worker has a controller of its own."""
+
+    elapsed: float
+    """Since the round began [s]."""
+    submitted: int
+    unfinished: int
+    succeeded: int
+    failed: int
+    mean_latency: float
+    """Of the transactions that have ended [s]; 0 before the first."""
+    workers: int
+    """How many share the round."""
+
+
+class Kind(NamedTuple):
+    """How a kind of parts is called."""
+
+    method: str  # of a class; empty: each public one
+    arguments: tuple[str, ...]  # that the simulator gives first
+    may_await: bool = True
+
+
+KINDS = {  # by the names of the simulator's OwnKind
+    "device": Kind("run", ("node",)),
+    "chaincode": Kind("", ("state", "function"), may_await=False),
+    "strategy": Kind("verify", ("owner", "key")),
+    "handler": Kind("handle", ("request",)),
+    "source of arrivals": Kind("__iter__", (), may_await=False),
+    "rate controller": Kind("decide", ("load",), may_await=False),
+    "fault schedule": Kind("run", ("world",)),
+}
+
+
+class Recipe:
+    """A part of the user's: a function, a class of which each participant gets an object, or one object for all."""
+
+    def __init__(self, kind: str, part: Any):
+        self.kind = KINDS[kind]
+        self.part = part
+        self.is_function = not inspect.isclass(part) and callable(part) and not hasattr(part, self.kind.method)
+        self._wants: dict[str, bool] = {}  # whether a method has the parameter NODE, by name; "": the part itself
+
+    def check(self, parameters: Parameters) -> None:
+        """@throws TypeError, in words that follow "expected", if it cannot be called with these parameters"""
+        method, arguments, may_await = self.kind
+        if not self.is_function and (not hasattr(self.part, method) if method else not _functions(self.part)):
+            raise TypeError(f"a function, or a class with {f'the method {method}' if method else 'public methods'}")
+        if self.is_function or method:
+            mistakes.check_form(self.part if self.is_function else getattr(self.part, method), may_await,
+                                may_yield=method == "__iter__")
+        if self.is_function or inspect.isclass(self.part):
+            given = arguments if self.is_function else ()
+            _bind(self.part, given, {**parameters, **self._offer("", self.part, given, None)})
+        elif parameters:
+            raise TypeError("no parameters for an object that is made already")
+        if not self.is_function and method:
+            function = getattr(self.part, method)
+            given = ("self", *arguments) if _needs_self(self.part, method) else arguments
+            _bind(function, given, self._offer(method, function, given, None, remember=False))
+
+    def make(self, parameters: Parameters, node: Participant) -> Callable[..., Any]:
+        """The function that does a participant's work."""
+        return self.find(self.build(parameters, node), self.kind.method, node)
+
+    def build(self, parameters: Parameters, node: Participant) -> Any:
+        """A participant's object, or its function with the parameters."""
+        if self.is_function:
+            return partial(self.part, **parameters, **self._offer("", self.part, self.kind.arguments, node))
+        if inspect.isclass(self.part):
+            return self.part(**parameters, **self._offer("", self.part, (), node))
+        return self.part
+
+    def find(self, built: Any, method: str, node: Participant) -> Callable[..., Any]:
+        """A method of what `build` has returned."""
+        function: Callable[..., Any] = built if self.is_function else getattr(built, method)
+        if self.is_function or not self.kind.method:  # all parameters of a chaincode's method are the caller's
+            return function
+        return partial(function, **self._offer(method, function, self.kind.arguments, node))
+
+    def _offer(self, name: str, function: Any, given: tuple[str, ...], node: Participant | None,
+               remember: bool = True) -> dict[str, Any]:
+        wants = self._wants.get(name)
+        if wants is None:
+            found = _signature(function)
+            names = [own.name for own in found.parameters.values() if own.kind != own.VAR_KEYWORD] if found else []
+            wants = NODE in names[len(given):]
+            if remember:
+                self._wants[name] = wants
+        return {NODE: node} if wants else {}
+
+
+def _signature(function: Any) -> inspect.Signature | None:
+    try:
+        return inspect.signature(function)
+    except ValueError:  # it is not written in Python
+        return None
+
+
+def _bind(function: Any, given: tuple[str, ...], named: Parameters) -> None:
+    found = _signature(function)
+    try:
+        if found:
+            found.bind(*given, **named)
+    except TypeError as error:
+        call = ", ".join((*given, *(f"{name}=…" for name in named)))
+        raise TypeError(f"something that takes ({call}): {error}") from None
+
+
+def _needs_self(part: Any, method: str) -> bool:
+    return inspect.isclass(part) and inspect.isfunction(inspect.getattr_static(part, method))
+
+
+def _functions(contract: Any) -> list[str]:
+    return [name for name in dir(contract)
+            if not name.startswith("_") and inspect.isroutine(inspect.getattr_static(contract, name))]
+
+
+class Handler:
+    """Runs the handler of a provider's services. The simulator calls these methods, as those of a ServiceHandler."""
+
+    def __init__(self, node: Participant, make: Callable[[], Callable[[Request], Any]]):
+        """@param make returns the function that handles, anew after each crash"""
+        self.node = node
+        self.make = make
+        self.function: Callable[[Request], Any] | None = None
+
+    def handle(self, service: str, method: str, arguments: list[str], response: _core.Response) -> None:
+        """Begins to answer a request."""
+        async def answer() -> tuple[int, str]:
+            self.function = self.function or self.make()
+            try:
+                result = self.function(Request(service, method, arguments))
+                return 0, to_bytes(await result if inspect.isawaitable(result) else result).decode()
+            except Refused as refusal:
+                return refusal.status, str(refusal)
+
+        self.node._perform(answer, then=lambda result: response.send(*result))
+
+    def forget(self) -> None:
+        """The provider has crashed."""
+        self.node._stop(Crashed)
+        self.function = None
+
+
+class Cast:
+    """Makes the parts of one run, when the simulator asks for them."""
+
+    def __init__(self, stage: Stage, scenario: _core.Scenario, restore: Callable[[Any], Any]):
+        """@param restore puts the script's objects in the place of their names in parameters"""
+        self.stage = stage
+        self.scenario = scenario
+        self.devices: dict[str, Node] = {}
+        self._restore = restore
+
+    def add(self, kind: str, name: str, recipe: Recipe) -> None:
+        """Has the simulator make the part that scenarios call @p name by a recipe."""
+        makers: dict[str, Callable[..., Any]] = {
+            "device": self._device, "chaincode": self._chaincode, "strategy": self._strategy, "handler": self._handler,
+            "source of arrivals": self._arrivals, "rate controller": self._controller, "fault schedule": self._schedule}
+        make = makers[kind]
+        self.stage.run.register(kind, name, lambda parameters, *others: make(recipe, parameters or {}, *others))
+
+    def _lazily(self, recipe: Recipe, parameters: Parameters, node: Participant) -> Callable[[], Callable[..., Any]]:
+        return lambda: recipe.make(self._restore(parameters), node)
+
+    def _participant(self, kind: str, name: str, processor: _core.Processor | None = None) -> Participant:
+        digits = re.search("[0-9]+", name)
+        return Participant(self.stage, kind, name, int(digits[0]) if digits else 1, processor)
+
+    def _device(self, recipe: Recipe, parameters: Parameters, name: str, number: int, device: _core.Device) -> Firmware:
+        node = self.devices[name] = Node(self.stage, name, number, device, int(self.scenario.get("mqtt.qos")))
+        return Firmware(node, self._lazily(recipe, parameters, node))
+
+    def _strategy(self, recipe: Recipe, parameters: Parameters, name: str, number: int,
+                  device: _core.Verifier) -> Strategy:
+        node = Verifier(self.stage, name, number, device)
+        return Strategy(node, self._lazily(recipe, parameters, node))
+
+    def _handler(self, recipe: Recipe, parameters: Parameters, name: str, processor: _core.Processor) -> Handler:
+        node = self._participant("handler", name, processor)
+        return Handler(node, self._lazily(recipe, parameters, node))
+
+    def _chaincode(self, recipe: Recipe, parameters: Parameters, peer: str) -> Callable[..., Any]:
+        node = self._participant("chaincode", peer)
+        built = _guarded(node, lambda: recipe.build(self._restore(parameters), node))()
+        known = set(_functions(built))
+
+        def find(name: str) -> Callable[..., Any] | None:
+            if recipe.is_function:
+                return lambda state, *values: built(state, name, *values)
+            return recipe.find(built, name, node) if name in known else None
+
+        return _guarded(node, partial(chaincode.invoke, find))
+
+    def _arrivals(self, recipe: Recipe, parameters: Parameters, name: str) -> Callable[..., Any]:
+        node = self._participant("source of arrivals", name)
+
+        def gaps() -> Iterator[float]:
+            at_once = 0
+            for gap in self._lazily(recipe, parameters, node)()():
+                time = _checked(gap)
+                at_once = at_once + 1 if time < 1e-9 else 0
+                if at_once > MOST_AT_ONCE:
+                    raise RuntimeError(f"expected simulated time to pass, got {MOST_AT_ONCE:,} gaps of 0 in a row")
+                yield time
+
+        return _guarded(node, partial(next, gaps(), None))
+
+    def _controller(self, recipe: Recipe, parameters: Parameters, worker: int, workers: int,
+                    round_number: int) -> Callable[..., Any]:
+        node = self._participant(f"rate controller in round {round_number + 1}", f"worker{worker + 1}")
+        function = _guarded(node, self._lazily(recipe, parameters, node))()
+
+        def decide(*counts: Any) -> float | None:
+            load = Load._make((*counts, workers))
+            wait = function(load)
+            if wait is None and load.unfinished <= 0:
+                raise ValueError("expected a time to wait, as no transaction is under way whose end to wait for")
+            return None if wait is None else _checked(max(seconds(wait), 0.0))
+
+        return _guarded(node, decide)
+
+    def _schedule(self, recipe: Recipe, parameters: Parameters) -> None:
+        world = World(self.stage, self.scenario, self.devices)
+        world._perform(lambda: self._lazily(recipe, parameters, world)()(world), then=lambda _: None)
+
+
+def _checked(duration: Any) -> float:
+    time = seconds(duration)
+    if not 0 <= time <= LONGEST:
+        raise ValueError(f"expected a time from 0 to 1e9 s, got {duration!r}")
+    return time
+
+
+def _guarded(node: Participant, function: Callable[..., Any]) -> Callable[..., Any]:
+    """The same function, whose exception ends the run as one of this participant. It returns None then."""
+    def call(*arguments: Any) -> Any:
+        try:
+            return function(*arguments)
+        except BaseException as error:
+            node._fail(error)
+            return None
+
+    return call

@@ -1,0 +1,264 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Coroutines in simulated time: what they await, how they run, and what every participant can do."""
+
+from __future__ import annotations
+
+import contextlib
+import sys
+from functools import cached_property, lru_cache
+from typing import TYPE_CHECKING, Any, Callable, Coroutine, Generator, Generic, Protocol, TypeVar, cast
+
+from .. import _core
+from .._base.blame import blame
+from . import mistakes
+from .values import Duration, seconds, to_line
+
+if TYPE_CHECKING:
+    import numpy
+
+T = TypeVar("T")
+MOST_AT_ONCE = 100_000  # steps of one participant in which no simulated time passes; more are an endless loop
+MOST_CALLS_AT_ONCE = 5_000_000  # the same of any calls, of which a finite program may make many; each may take memory
+MOST_AFTER_FAILURE = 1_000  # the same once the run has failed; `finally` blocks take a few
+_cached_seconds = lru_cache(maxsize=1024, typed=True)(seconds)  # a hit runs no Python
+
+
+class Crashed(BaseException):
+    """Raised in a program where it awaits, when its node crashes.
+
+    The program may catch it to log or to record. It cannot await any more.
+    """
+
+
+class Future(_core.Future, Generic[T]):
+    """Something that has begun in the simulation. `await` it for its result, now, later, or never."""
+
+    __slots__ = ()
+
+    if TYPE_CHECKING:
+        done: bool
+
+        def __await__(self) -> Generator[Any, None, T]: ...
+
+    def __bool__(self) -> bool:
+        """Always true, which is never the answer that `if node.receive():` asks for."""
+        if not isinstance(self, Task):
+            mistakes.check_truth_test(sys._getframe(1), (Participant, *Participant.__subclasses__()))
+        return True
+
+    def _abandon(self) -> None:
+        """A task that has awaited it has ended."""
+
+
+class Task(Future[T]):
+    """A coroutine that runs beside the others of its node. `await` it for what it returns."""
+
+    __slots__ = ("_owner",)
+
+    def __init__(self, owner: Participant, coroutine: Coroutine[Any, Any, T]):
+        """`spawn` makes tasks; a program does not."""
+        self._owner = owner
+        self._coroutine = coroutine
+        owner._tasks[self] = None
+
+    def cancel(self) -> None:
+        """Ends the task where it awaits; its `finally` blocks run. Who awaits it gets None."""
+        self._interrupt(GeneratorExit())
+
+    def _settle(self, how: str, value: Any) -> None:
+        """Called by `_step` when the coroutine has returned or raised @p value, or yielded what is no Future."""
+        if how == "returned":
+            self._end(value)
+            return
+        if how == "yielded":
+            value = TypeError(mistakes.NO_ASYNCIO)
+            with contextlib.suppress(Exception):
+                self._coroutine.throw(value)  # which gives it the line
+        self._coroutine = None
+        self._owner._fail(value)
+
+    def _interrupt(self, reason: BaseException) -> None:
+        coroutine = self._coroutine
+        if coroutine is None:
+            return
+        if getattr(coroutine, "cr_running", False):
+            raise RuntimeError("a task cannot be cancelled while it runs; it may return instead")
+        self._coroutine = None
+        try:
+            coroutine.throw(reason)
+            with contextlib.suppress(RuntimeError):  # it catches everything, and awaits again
+                coroutine.close()
+        except (StopIteration, GeneratorExit, Crashed):
+            pass
+        except BaseException as error:
+            self._owner._fail(error)
+        if self._awaited is not None:
+            self._awaited._abandon()
+        self._end(None)
+
+    def _end(self, result: Any) -> None:
+        self._coroutine = self._awaited = None
+        del self._owner._tasks[self]
+        self._finish(result)
+        if not self._owner._tasks:
+            self._owner._rest()
+
+
+class Processor(Protocol):
+    """What a participant computes on."""
+
+    def compute(self, seconds: float, done: object, /) -> None:
+        """Calls @p done when the work is done."""
+
+
+class Stage:
+    """What the participants of one run share."""
+
+    def __init__(self, run: _core.Run, seed: int, number: int):
+        """@param number of the run"""
+        self.run = run
+        self.sleep = cast(Callable[[Duration, Participant, Future[None]], bool], run.make_sleep(_cached_seconds))
+        self.seeds = (seed, number)
+        self.busy: dict[Participant, None] = {}  # that have tasks
+
+    def fail(self, error: BaseException, place: str) -> None:
+        """Ends the run with an exception of the user's code. @param place such as meter7"""
+        if self.run.error() is None and not isinstance(error, KeyboardInterrupt):
+            error = mistakes.explained(error)
+            blame(error, f"in {place}, at {self.run.now():.9g} s of simulated time")
+        self.run.fail(error)
+
+    def stop(self) -> None:
+        """Ends all tasks."""
+        for participant in list(self.busy):
+            participant._stop(GeneratorExit)
+
+
+class Participant:
+    """What a part of your own runs on. It gets this as its parameter `node`, if it has one of that name."""
+
+    name: str
+    """Of the node, as scenarios and results have it: meter7."""
+    number: int
+    """The number in its name, from 1."""
+
+    def __init__(self, stage: Stage, kind: str, name: str, number: int, processor: Processor | None = None):
+        """The simulation makes participants; a program does not."""
+        self.name = name
+        self.number = number
+        self._stage = stage
+        self._run = stage.run
+        self._sleep = stage.sleep
+        self._kind = kind
+        self._processor = processor
+        self._tasks: dict[Task[Any], None] = {}  # in the order of their starts
+        self._is_stopping = False
+        self._instant = (-1.0, 0, 0)  # a time, the calls at it, and how many of these were steps
+
+    @property
+    def now(self) -> float:
+        """Simulated time since the run began [s], as the results have it."""
+        return self._run.now()
+
+    @cached_property
+    def random(self) -> numpy.random.Generator:
+        """Its own random numbers, a Generator of numpy. They follow from the seed, the run's number and its name."""
+        import numpy
+
+        return numpy.random.default_rng([*self._stage.seeds, *f"{self._kind}:{self.name}".encode()])
+
+    def sleep(self, duration: Duration) -> Future[None]:
+        """Lets simulated time pass: `await node.sleep("10s")`. A number means seconds."""
+        future: Future[None] = Future()
+        if self._sleep(duration, self, future):
+            self._count_instant(_cached_seconds(duration) < 1e-9)
+        return future
+
+    def compute(self, work: Duration) -> Future[None]:
+        """Keeps a core of the node's machine busy: `await node.compute("20ms")`.
+
+        `work` is the time on a core of speed 1. It takes longer on a slow or busy machine, and counts in resources.csv.
+        """
+        if self._processor is None:
+            raise RuntimeError(f"a {self._kind} has no machine to compute on")
+        future: Future[None] = Future()
+        time = seconds(work)
+        self._count_instant(time < 1e-9)
+        self._processor.compute(time, future._finish)
+        return future
+
+    def spawn(self, coroutine: Coroutine[Any, Any, T]) -> Task[T]:
+        """Runs a coroutine beside the caller: `node.spawn(listen(node))`. It ends at the latest with its node."""
+        task = self._add(coroutine)
+        if self._is_stopping:
+            task.cancel()
+        else:
+            self._count_instant(True)
+            self._run.after(0, task._step)
+        return task
+
+    def log(self, text: object) -> None:
+        """Adds the event `log` with this text to events.csv."""
+        self._count_instant()
+        self._run.log(self.name, to_line(text))
+
+    def __repr__(self) -> str:
+        return f"<iotledger.{type(self).__name__} {self.name}>"
+
+    def _add(self, coroutine: Coroutine[Any, Any, T]) -> Task[T]:
+        if not isinstance(coroutine, Coroutine):
+            raise TypeError(f"expected a coroutine, as the call of an 'async def' returns it, got {coroutine!r}")
+        self._stage.busy[self] = None
+        return Task(self, coroutine)
+
+    def _perform(self, function: Callable[..., Any], *arguments: Any, then: Callable[[Any], None]) -> None:
+        """Calls a function of the user's, which may be async, and passes its result on unless it is stopped."""
+        async def follow() -> None:
+            result = function(*arguments)
+            then(await result if isinstance(result, (Coroutine, Future)) else result)
+
+        self._add(follow())._step()
+
+    def _stop(self, reason: type[BaseException]) -> None:
+        """Ends all tasks by an exception. None of them hears of another's end."""
+        self._is_stopping = True
+        for task in self._tasks:
+            task._forget_waiters()
+        for task in list(self._tasks):
+            task._interrupt(reason())
+        self._is_stopping = False
+
+    def _rest(self) -> None:
+        """Its last task has ended."""
+        self._stage.busy.pop(self, None)
+
+    def _fail(self, error: BaseException) -> None:
+        self._stage.fail(error, self.name if self._kind == "device" else f"the {self._kind} of {self.name}")
+
+    def _drop_sleep(self) -> None:
+        """Called by the simulator when the future of the latest `sleep` is freed before anybody has awaited it."""
+        frame = sys._getframe(1)
+        if mistakes.is_discarding(frame):
+            self._fail(mistakes.missing_await(frame, "world.sleep" if self._kind == "fault schedule" else "node.sleep"))
+
+    def _count_instant(self, is_step: bool = False) -> None:
+        """Counts a call at the present simulated time. @throws RuntimeError if there are too many
+
+        @param is_step whether it may end at once, so that a loop that awaits it lets no time pass
+        """
+        now = self._run.now()
+        time, calls, steps = self._instant
+        calls, steps = (calls + 1, steps + is_step) if time == now else (1, int(is_step))
+        self._instant = (now, calls, steps)
+        if calls > MOST_AFTER_FAILURE and self._run.error() is not None:
+            raise GeneratorExit  # which `except Exception` does not catch
+        if calls == 2 * MOST_AT_ONCE and steps <= MOST_AT_ONCE:  # long before it has taken the memory
+            mistakes.warn_of_loop(sys._getframe(1), calls)
+        if steps > MOST_AT_ONCE or calls > MOST_CALLS_AT_ONCE:
+            many = f"{MOST_AT_ONCE:,} steps" if steps > MOST_AT_ONCE else f"{MOST_CALLS_AT_ONCE:,} calls"
+            text = (f"expected simulated time to pass, got {many} in a row that take none; "
+                    "a loop has to await something that takes time, such as 'await node.sleep(1)'")
+            self._fail(mistakes.raised_in(sys._getframe(1), RuntimeError(text)))  # even if the loop catches it
+            raise RuntimeError(text)

@@ -1,0 +1,76 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The whole of a simulation that goes on, as a fault schedule or a script sees it."""
+
+from __future__ import annotations
+
+from functools import cached_property
+from typing import Mapping
+
+from .. import _core
+from .node import Node
+from .tasks import Participant, Stage
+from .values import Duration, seconds
+
+
+class Controls:
+    """What can be seen and changed from outside of the nodes.
+
+    A fault begins at once, and does what the same entry of `faults` does. `nodes` is a name or a glob, such as meter*.
+    """
+
+    devices: Mapping[str, Node]
+    """The devices that run programs in Python, by name."""
+
+    def __init__(self, run: _core.Run, scenario: _core.Scenario, devices: Mapping[str, Node]):
+        """The simulation makes it."""
+        self.devices = devices
+        self._run = run
+        self._scenario = scenario
+
+    @cached_property
+    def nodes(self) -> list[str]:
+        """The names of all nodes."""
+        return self._scenario.nodes
+
+    def crash(self, nodes: str, duration: Duration | None = None) -> None:
+        """Has nodes crash. They restart after `duration`; without it, they stay down."""
+        self._add_fault("crash", nodes, duration)
+
+    def restart(self, nodes: str) -> None:
+        """Starts crashed nodes again. A node that runs crashes first."""
+        self._add_fault("restart", nodes, None)
+
+    def link_down(self, nodes: str, duration: Duration | None = None) -> None:
+        """Has the links of nodes carry nothing, for `duration` or for good."""
+        self._add_fault("link-down", nodes, duration)
+
+    def _add_fault(self, kind: str, nodes: str, duration: Duration | None) -> None:
+        time = 0.0 if duration is None else seconds(duration)
+        if duration is not None and time < 1e-9:
+            raise ValueError(f"expected a duration above 0, got {duration!r}")
+        try:
+            self._run.add_fault(kind, nodes, time)
+        except _core.ScenarioError:
+            raise ValueError(f"expected a node of the scenario or a glob that matches one, got {nodes!r}") from None
+
+
+class World(Participant, Controls):
+    """What a fault schedule gets:
+
+        async def storm(world: il.World, every: float = 300) -> None:
+            while True:
+                await world.sleep(world.random.exponential(every))
+                world.crash("broker", "20s")
+
+    The run does not wait for it.
+    """
+
+    def __init__(self, stage: Stage, scenario: _core.Scenario, devices: Mapping[str, Node]):
+        """The simulation makes it; a schedule does not."""
+        Participant.__init__(self, stage, "fault schedule", "run", 1)
+        Controls.__init__(self, stage.run, scenario, devices)
+
+    def _fail(self, error: BaseException) -> None:
+        self._stage.fail(error, "the fault schedule")

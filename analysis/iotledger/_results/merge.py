@@ -1,0 +1,210 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The merged files at the top of a sweep's folder, made from its runs' folders."""
+
+from __future__ import annotations
+
+import contextlib
+import csv
+import io
+import os
+import tempfile
+import warnings
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, BinaryIO, Callable, Mapping, Sequence
+
+from .._base.points import Point, cells, expand, yaml_value
+from .._base.text import noun
+from .._store import folders, manifest
+from .._store.inputs import Inputs
+from .._store.manifest import ResultError
+
+if TYPE_CHECKING:
+    from .._store.tables import Tables
+
+TABLES = ("operations.csv", "telemetry.csv", "requests.csv", "streams.csv", "transactions.csv", "blocks.csv",
+          "resources.csv", "events.csv", "caliper.csv", "messages.csv", "publishes.csv", "devices.csv",
+          "conflicts.csv", "handshakes.csv", "load.csv", "guests.csv", "balance.csv", "deliveries.csv")
+# Runs that are kept from an earlier release lack these, though their scenario is the same.
+LATER_TABLES = ("conflicts.csv", "handshakes.csv", "load.csv", "balance.csv", "deliveries.csv")
+BLOCK = 1 << 20  # bytes that are copied at a time
+UNFINISHED = "unfinished"  # folder in that of a sweep
+AS_PARQUET = {name: name.replace(".csv", ".parquet") for name in TABLES if name != "caliper.csv"}  # if asked for
+DERIVED = ("summary.csv", "report.html", "latency.png", "parts.png", *AS_PARQUET.values())
+
+
+def publish(out: Path, points: Sequence[Point], repetitions: int, scenario_yaml: str,
+            answer: Callable[[Tables], None] | None = None) -> Tables:
+    """Writes the merged tables, the summary, the report and the plots, and last the manifest.
+
+    @param answer called when the tables are summed up, before there are a report and plots
+    @return the merged tables, as far as they were read
+    """
+    runs = [(point, out / point.folder / f"run{run}")
+            for point in points for run in range(1, repetitions + 1)]
+    return _publish(out, runs, repetitions, scenario_yaml, answer=answer)
+
+
+def _publish(out: Path, runs: Sequence[tuple[Point, Path]], repetitions: int, scenario_yaml: str, state: str = "",
+             answer: Callable[[Tables], None] | None = None) -> Tables:
+    """Does so for some runs. @param state of the sweep, for the report, if it has not ended"""
+    from . import report
+
+    to_parquet = wants_parquet(scenario_yaml)
+    points = list({point.number: point for point, _ in runs}.values())
+    manifests = [_checked(folder) for _, folder in runs]
+    merge_tables(out, runs)
+    tables = report.build(out, points, repetitions, scenario_yaml, state, answer)
+    if to_parquet:  # now that the report has read them
+        from .._store import columns, parquet
+
+        texts = columns.texts_of(point.values for point in points)
+        for name in AS_PARQUET:
+            if (out / name).is_file():
+                parquet.convert(out / name, texts)
+    made = [name for name in ("scenario.yaml", *TABLES, *DERIVED) if (out / name).is_file()]
+    manifest.write(out, manifest.of_sweep(scenario_yaml, points, repetitions, manifests), made)
+    return tables
+
+
+def wants_parquet(scenario_yaml: str) -> bool:
+    """Whether a resolved scenario asks for Parquet. @throws ResultError if nothing here writes that"""
+    if ((yaml_value(scenario_yaml) or {}).get("results") or {}).get("format") != "parquet":
+        return False
+    from .._store import parquet
+
+    return bool(parquet.find_engine())
+
+
+def _checked(folder: Path) -> dict[str, Any]:
+    """The manifest of a run whose tables are as they were written. @throws ResultError"""
+    facts = manifest.load(folder)
+    manifest.check(folder, facts)
+    return facts
+
+
+def rebuild(out: Path) -> Tables:
+    """Makes the merged files anew from a sweep's runs. @throws ResultError"""
+    if not (out / manifest.NAME).exists() and any(out.glob(f"{folders.POINTS}/run*/{manifest.NAME}")):
+        return _publish_unfinished(out)
+    facts = manifest.load(out)
+    if "points" not in facts:
+        raise ResultError(f"{out}: expected the results of a scenario, got those of one run")
+    try:
+        repetitions, written = facts["repetitions"], facts["files"]["scenario.yaml"]
+        manifest.check_file(out / "scenario.yaml", written)
+        text = (out / "scenario.yaml").read_text(encoding="utf-8")
+        points = points_of(facts, text)
+    except (KeyError, TypeError):
+        raise ResultError(f"{out / manifest.NAME}: expected the manifest of a sweep") from None
+    return publish(out, points, repetitions, text)
+
+
+def _publish_unfinished(out: Path) -> Tables:
+    """Makes merged files in a folder of their own from the runs of a sweep that have finished; it may be going on."""
+    from .. import _core
+
+    scenario = _core.Scenario.load(str(out / "scenario.yaml"))
+    points = expand(scenario)
+    # By number: the label of a swept file is as it was written, and the stored scenario names its copy.
+    there = {path.parent.name.partition("-")[0]: path.parent for path in out.glob(f"{folders.POINTS}/scenario.yaml")}
+    runs = [(point, folder) for point in points for run in range(1, scenario.repetitions + 1)
+            if (folder := there.get(f"{point.number:04d}", out / point.folder) / f"run{run}")
+            and (folder / manifest.NAME).is_file()]
+    text = scenario.to_yaml()
+    if not runs:
+        raise ResultError(f"{out}: expected the runs of its scenario.yaml, found those of another")
+    total = len(points) * scenario.repetitions
+    withdraw_unfinished(out)
+    (out / UNFINISHED).mkdir(exist_ok=True)
+    return _publish(out / UNFINISHED, runs, scenario.repetitions, Inputs(text).stored(text),
+                    f"{len(runs)} of {total} {noun(total, 'runs')} had finished")
+
+
+def withdraw_unfinished(out: Path) -> None:
+    """Removes what was merged while not all runs had finished."""
+    folders.remove_listed(out / UNFINISHED)
+    with contextlib.suppress(OSError):  # not there, or somebody else has files in it
+        (out / UNFINISHED).rmdir()
+
+
+def points_of(facts: Mapping[str, Any], scenario_yaml: str) -> list[Point]:
+    """The points that a sweep's manifest lists, their keys in the order of the scenario."""
+    keys = (yaml_value(scenario_yaml) or {}).get("sweep") or {}
+    return [Point(entry["point"], {key: entry["values"][key] for key in keys if key in entry["values"]},
+                  entry["folder"], "") for entry in facts["points"]]
+
+
+def merge_tables(out: Path, runs: Sequence[tuple[Point, Path]]) -> None:
+    """Joins each kind of table that all runs have (of LATER_TABLES: any), with the point and its values in front."""
+    swept = cells(list({point.number: point for point, _ in runs}.values()))
+    for name in TABLES:
+        parts = [(point, folder / name) for point, folder in runs if (folder / name).is_file()]
+        if len(parts) < (1 if name in LATER_TABLES else len(runs)):
+            continue
+        if name == "balance.csv" and (lacking := len(runs) - len(parts)):
+            warnings.warn(f"{out}: {lacking} of {len(runs)} runs {'has' if lacking == 1 else 'have'} no message "
+                          "balance, as is so with runs kept from an earlier release; the balance and the deliveries "
+                          "are those of the others", stacklevel=2)
+        temporary = out / f"{name}.part"
+        with open(temporary, "wb") as target:
+            _join(target, parts, swept)
+        os.replace(temporary, out / name)
+
+
+def _join(target: BinaryIO, parts: Sequence[tuple[Point, Path]],
+          swept: Mapping[int, Mapping[str, str]]) -> None:
+    """Copies rows as text: a large sweep has millions. @param swept cells of each point, by column"""
+    headers = [_header(path) for _, path in parts]
+    columns = list(dict.fromkeys(name for header in sorted(headers, key=len, reverse=True) for name in header))
+    target.write(_cells(["point", *swept[parts[0][0].number], *columns]) + b"\n")
+    for (point, path), header in zip(parts, headers):
+        with open(path, "rb") if header == columns else _with_columns(path, columns) as source:
+            source.readline()
+            prefix = _cells([str(point.number), *swept[point.number].values()]) + b","
+            open_quote = False  # a quoted cell may hold line ends (RFC 4180)
+            while block := source.read(BLOCK) + source.readline():
+                if not open_quote and b'"' not in block:
+                    target.write(prefix + block[:-1].replace(b"\n", b"\n" + prefix) + block[-1:])
+                    continue
+                for line in block.splitlines(keepends=True):
+                    target.write(line if open_quote else prefix + line)
+                    open_quote ^= bool(line.count(b'"') % 2)
+
+
+def _header(path: Path) -> list[str]:
+    with open(path, encoding="utf-8", newline="") as file:
+        return next(csv.reader(file), [])
+
+
+def _with_columns(path: Path, columns: Sequence[str]) -> BinaryIO:
+    """A table with these columns, empty where it has them not: another release may have written it."""
+    target = tempfile.TemporaryFile()
+    text = io.TextIOWrapper(target, encoding="utf-8", newline="", write_through=True)
+    with open(path, encoding="utf-8", newline="") as file:
+        writer = csv.DictWriter(text, columns, lineterminator="\n")
+        writer.writeheader()
+        writer.writerows(csv.DictReader(file))
+    text.detach()
+    target.seek(0)
+    return target
+
+
+def _cells(cells: Sequence[str]) -> bytes:
+    text = io.StringIO()
+    csv.writer(text, lineterminator="").writerow(cells)
+    return text.getvalue().encode()
+
+
+def has_text(path: Path, text: str) -> bool:
+    """Whether a file is there, with this text."""
+    return path.is_file() and path.read_bytes() == text.encode()
+
+
+def write_text(path: Path, text: str) -> None:
+    """Writes a file whole or not at all; leaves one alone that is right already."""
+    if not has_text(path, text):
+        temporary = path.with_name(f"{path.name}.part")
+        temporary.write_bytes(text.encode())
+        os.replace(temporary, path)

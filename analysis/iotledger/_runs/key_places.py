@@ -1,0 +1,251 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Keys as `find` and `--set` take them: with entries of lists, as `traffic.publishers[1].payload`, or abbreviated."""
+
+from __future__ import annotations
+
+import contextlib
+import copy
+import re
+import sys
+from functools import cache
+from typing import Any, Collection, Iterator, NamedTuple, Sequence
+
+import yaml
+
+from .. import _core
+
+MISNAMED = re.compile("expected (a known key|a scenario with a single group|a list of)")  # as `core.set` says it
+WORD = re.compile(r"[^.\[\]*\s]+")
+
+
+class Place(NamedTuple):
+    """A value, a map or a list of a resolved scenario."""
+
+    steps: tuple[str | int, ...]  # keys of maps, and places in lists
+    words: tuple[frozenset[str], ...]  # by which a user may name each step
+    text: str | None  # None: it is no single value
+
+    @property
+    def key(self) -> str:
+        """Without its places in lists."""
+        return ".".join(step for step in self.steps if isinstance(step, str))
+
+
+@cache
+def lists() -> frozenset[str]:
+    """The keys that hold entries. A scenario has a single group without a list around it."""
+    return frozenset(row["key"].partition("[]")[0] for row in _core.schema() if "[]" in row["key"])
+
+
+def _places(value: Any, above: Place = Place((), (), None)) -> Iterator[Place]:
+    if isinstance(value, dict):
+        if above.key in lists() and isinstance(above.steps[-1], str):
+            yield above
+            above = above._replace(words=(*above.words, frozenset(["0"])))
+        yield from [above] if above.steps else []
+        for key, own in value.items():
+            yield from _places(own, Place((*above.steps, key), (*above.words, frozenset([key.lower()])), None))
+    elif isinstance(value, list):
+        yield above
+        for number, own in enumerate(value):
+            names = [str(own[key]).lower() for key in ("label", "name") if isinstance(own, dict) and key in own]
+            words = (*above.words, frozenset([str(number), *names]))
+            yield from _places(own, Place((*above.steps, number), words, None))
+    else:
+        yield above._replace(text=value)
+
+
+def _fits(words: Sequence[str], place: Place) -> bool:
+    """Whether some words name a place: they name its last step, and any of those before, in their order."""
+    steps = iter(place.words[:-1])
+    return words[-1] in place.words[-1] and all(any(word in names for names in steps) for word in words[:-1])
+
+
+def spell(place: Place, tree: Any) -> str:
+    """`workload.rounds[create].txNumber`."""
+    text = ""
+    for step in place.steps:
+        tree = tree[step]
+        name = (tree.get("label") or tree.get("name") if isinstance(tree, dict) else None) or step
+        text += f".{step}" if isinstance(step, str) else f"[{name}]"
+    return text[1:]
+
+
+def find(tree: Any, written: str, given: Collection[str], is_single: bool = True) -> list[Place]:
+    """The places of one key; several if it is the same field of several entries, none if the scenario lacks it.
+
+    @param tree a resolved scenario, each value as its text @param given keys that were written, not defaults
+    @param is_single whether it has to be a single value, the same at all places
+    @throws ValueError if it is ambiguous, or names an entry that is not there
+    """
+    places = [place for place in _places(tree) if place.text is not None or not is_single]
+    words = WORD.findall(written.lower()) or [""]
+    found = [place for place in places if _fits(words, place)]
+    found = [place for place in found if place.key.lower() == ".".join(words)] or found
+    found = [place for place in found if place.key in given] or found
+    if not found:
+        plain = re.sub(r"\[.*?\]", "", written).lower().split(".")
+        if others := [spell(place, tree) for place in places if _fits(plain, place)]:
+            raise ValueError(f"{written}: expected an entry that this scenario has, as in {', '.join(others[:4])}")
+    if len({(place.key, place.text if is_single else None) for place in found}) > 1:
+        raise ValueError(f"{written}: expected one key, found "
+                         f"{', '.join(spell(place, tree) for place in found[:4])}{' …' * (len(found) > 4)}")
+    return found
+
+
+def set_key(core: _core.Scenario, key: str, text: str, source: str) -> str:
+    """Sets a key, which may be abbreviated or name an entry of a list.
+
+    @param text YAML @param source stands for the file in errors @return the key's full name, without entries
+    @throws ScenarioError; the scenario stays as it was
+    """
+    if key.startswith("sweep.") or "[" not in key:
+        try:
+            core.set(key, text, source)
+            return key
+        except ValueError as refusal:
+            if key.startswith("sweep.") or not MISNAMED.search(str(refusal)):
+                raise
+    resolved = core.to_yaml()
+    tree = yaml.load(resolved, yaml.BaseLoader)
+    tree.pop("sweep", None)
+    try:
+        targets = _targets(tree, key)
+        value = _node_of(text if text.strip() else "null")
+    except (ValueError, yaml.YAMLError) as error:
+        told = error if isinstance(error, ValueError) else f"{key}: expected YAML, got {text!r}"
+        raise _core.ScenarioError(f"{source}: {told}") from None
+    if not targets:
+        core.set(key, text, source)  # which words the refusal
+        return key
+    steps = targets[0]
+    name = ".".join(step for step in steps if isinstance(step, str))
+    depth = next((own for own, step in enumerate(steps) if isinstance(step, int)), 0)
+    if not depth:
+        try:
+            core.set(name, text, source)
+            return name
+        except ValueError as error:
+            if "a single group" not in str(error):
+                raise
+        depth = next(own for own in range(len(steps)) if ".".join(name.split(".")[:own]) in lists())  # a list of one
+    # A list is set as a whole: if possible without its defaults, which may follow other keys. Rounds from a file of
+    # Caliper's need their section. Nodes keep the quotes of each value.
+    corners = _corners(core)
+    for length, has_defaults in ((depth, False), (depth, True), (1, True)):
+        whole = ".".join(map(str, steps[:length]))
+        node = _node_at(resolved, steps[:length])
+        for corner in corners[1:]:
+            _drop_followers(node, _node_at(corner, steps[:length]))
+        if not has_defaults:
+            _drop_defaults(node, whole, core.written)
+        if _changes_nothing(core, corners, whole, node, source):
+            for target in targets:
+                node = _put(node, target[length:], value)
+            core.set(whole, _text_of(node), source)
+            return name
+    raise _core.ScenarioError(f"{source}: {key}: expected a list that can be set without changing the sweep")
+
+
+def _targets(tree: Any, key: str) -> list[tuple[str | int, ...]]:
+    """The steps to each place that a key sets. Behind an entry may follow fields that it does not have yet."""
+    section, bracket, rest = key.rpartition("[")
+    if not bracket:
+        return [place.steps for place in find(tree, key, ())]
+    entry, _, fields = rest.partition("]")
+    named = [place.steps for place in find(tree, section, (), is_single=False)]
+    every = [place for place in _places(tree) if (place.steps[:-1] in named if isinstance(place.steps[-1], int) else
+                                                  place.steps in named and "0" in place.words[-1])]
+    entries = [place.steps for place in every if not WORD.search(entry) or entry.strip().lower() in place.words[-1]]
+    if named and not entries:
+        raise ValueError(f"{key}: expected an entry that this scenario has"
+                         f"{''.join(f', as in {spell(place, tree)}' for place in every[-1:])}")
+    names = WORD.findall(fields)
+    targets = []
+    for steps in entries:
+        inside = [place for place in _places(tree) if place.steps[:len(steps)] == steps and place.steps != steps]
+        found = [place.steps for place in inside if names and _fits([name.lower() for name in names], place)]
+        targets.append(found[0] if len(found) == 1 else (*steps, *names))
+    return targets
+
+
+def _corners(core: _core.Scenario) -> list[str]:
+    """The resolved scenario, and then its points at which one swept key has its first or last value."""
+    firsts = {axis.key: axis.values[0] for axis in core.axes}
+    points = [firsts] * bool(firsts) + [{**firsts, axis.key: axis.values[-1]} for axis in core.axes]
+    texts = [core.to_yaml()]
+    for point in points:
+        with contextlib.suppress(ValueError):  # a scenario that is being edited may not be consistent yet
+            texts.append(core.at_point(point).to_yaml())
+    return texts
+
+
+def _changes_nothing(core: _core.Scenario, corners: list[str], key: str, node: Any, source: str) -> bool:
+    other = copy.copy(core)
+    try:
+        other.set(key, _text_of(node), source)
+        return _corners(other) == corners
+    except ValueError:
+        return False
+
+
+def _node_at(text: str, keys: Sequence[str | int]) -> Any:
+    """The YAML node under some keys of maps; None if there is none."""
+    node = _node_of(text)
+    for key in keys:
+        node = _field(node, key)
+    return node
+
+
+def _field(node: Any, key: str | int) -> Any:
+    entries = node.value if isinstance(node, yaml.MappingNode) else []
+    return next((own for name, own in entries if name.value == key), None)
+
+
+def _drop_followers(node: Any, other: Any) -> None:
+    """Drops the fields of entries that differ at another point of the sweep: they default to a swept key."""
+    if isinstance(node, yaml.SequenceNode) and isinstance(other, yaml.SequenceNode):
+        for pair in zip(node.value, other.value):
+            _drop_followers(*pair)
+    elif isinstance(node, yaml.MappingNode):
+        pairs = [(name, own, _field(other, name.value)) for name, own in node.value]
+        node.value = [(name, own) for name, own, theirs in pairs
+                      if not (isinstance(own, yaml.ScalarNode) and theirs is not None and own.value != theirs.value)]
+        for _, own, theirs in pairs:
+            _drop_followers(own, theirs)
+
+
+def _node_of(text: str) -> Any:
+    loader: Any = yaml.SafeLoader(text)
+    return loader.get_single_node()
+
+
+def _text_of(node: Any) -> str:
+    return str(yaml.serialize(node, width=sys.maxsize, allow_unicode=True))
+
+
+def _put(node: Any, steps: Sequence[str | int], value: Any) -> Any:
+    """A YAML node with a value at some place. Maps on the way are made if they are missing."""
+    if not steps:
+        return copy.deepcopy(value)
+    step = steps[0]
+    if isinstance(step, int):
+        node.value[step] = _put(node.value[step], steps[1:], value)
+        return node
+    entries = {name.value: (name, own) for name, own in node.value} if isinstance(node, yaml.MappingNode) else {}
+    name, own = entries.get(step, (yaml.ScalarNode("tag:yaml.org,2002:str", step), None))
+    entries[step] = (name, _put(own, steps[1:], value))
+    return yaml.MappingNode("tag:yaml.org,2002:map", list(entries.values()))
+
+
+def _drop_defaults(node: Any, key: str, given: Collection[str]) -> None:
+    if isinstance(node, yaml.SequenceNode):
+        for own in node.value:
+            _drop_defaults(own, key, given)
+    elif isinstance(node, yaml.MappingNode):
+        node.value = [(name, own) for name, own in node.value
+                      if any(f"{each}.".startswith(f"{key}.{name.value}.") for each in given)]
+        for name, own in node.value:
+            _drop_defaults(own, f"{key}.{name.value}", given)

@@ -1,0 +1,240 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""One run in this process: at once, or in steps."""
+
+from __future__ import annotations
+
+import errno
+import os
+import shutil
+import tempfile
+import threading
+import weakref
+from pathlib import Path
+from typing import Any, Callable, Iterable, Mapping
+
+from .._base.blame import is_blamed
+from .._base.traces import Traces
+from .._parts import listeners
+from .._parts.listeners import Trace
+from .._parts.values import Duration, seconds
+from .._parts.world import Controls
+from .._results.merge import TABLES
+from .._results.result import Result
+from .._store import folders, manifest
+from .._store.inputs import Inputs, add_modules, leave_out_present
+from .scenario import Scenario, ScenarioLike
+from .session import Session
+
+_latest = threading.local()  # `close`: what ends this thread's latest simulation
+
+
+def run(scenario: ScenarioLike, run: int = 1,
+        out: str | os.PathLike[str] | None = None,
+        pcap: bool | str | Iterable[str] = False, netanim: bool = False,
+        messages: bool = False, export_blocks: bool = False, replace: bool = False, *,
+        devices: Mapping[str, Any] | None = None,
+        on: Mapping[str, Callable[[Trace], Any]] | None = None) -> Result:
+    """Simulates a scenario once, and returns its tables. Its sweep, if it has one, is left out: see `sweep`.
+
+        result = il.run({"devices": {"duration": "10min", "meter": {"program": meter, "count": 40}}})
+        print(result.summary)
+
+    One run goes at a time in a process; other threads go on meanwhile. Ctrl-C ends it.
+
+    Args:
+        scenario: A `Scenario`, a file, or a dict that says what a file would.
+        run: Number of the run. The same seed and run give the same results.
+        out: Folder for the result files, made if need be. Without it they last as long as the result.
+        pcap: Whether to record the nodes' links (`Result.pcap`), or of which nodes: names or globs.
+        netanim: Whether to write `netanim.xml` for the program NetAnim.
+        messages: Whether to write each message of a key verification (`Result.messages`).
+        export_blocks: Whether to write a ledger's blocks as Fabric encodes them (`Result.block_files`).
+        replace: Whether the results of another scenario, or of another seed or run, in `out` may go.
+        devices: Programs by the name of their group, as `{"meter": meter}`. See `Node`.
+        on: Callbacks by the name of their trace source. See `Simulation.on`.
+
+    Raises:
+        ScenarioError: The scenario is wrong.
+        ValueError: It has not what is to be traced.
+        RunError: The run came to no result.
+        OSError: `out` cannot be written, or has other results, or other files in the place of results.
+        Exception: Whatever your own code raises, with a note that names the node and the simulated time.
+    """
+    with _Run(scenario, run, out, pcap, netanim, messages, export_blocks, replace, devices=devices) as simulation:
+        for source, callback in (on or {}).items():
+            simulation.on(source, callback)
+        return simulation.finish()
+
+
+class Simulation(Controls):
+    """A run that goes in steps: run until a time, look, change something, go on.
+
+        with il.Simulation("scenarios/telemetry.yaml") as simulation:
+            simulation.on("MqttClient.Lost", print)
+            simulation.run_until("30s")
+            simulation.crash("broker", "10s")
+            result = simulation.finish()
+
+    Steps alone change no result. A thread has one simulation at a time: a new one closes the one before.
+    """
+
+    _takes_faults = True
+
+    def __init__(self, scenario: ScenarioLike, run: int = 1, out: str | os.PathLike[str] | None = None,
+                 pcap: bool | str | Iterable[str] = False, netanim: bool = False, messages: bool = False,
+                 export_blocks: bool = False, replace: bool = False, *, devices: Mapping[str, Any] | None = None):
+        """Sets the run up, at the time 0. Arguments and errors are those of `run`."""
+        scenario = Scenario.of(scenario, devices)
+        if run < 1:
+            raise ValueError(f"run: expected a whole number from 1, got '{run}'")
+        traces = Traces.chosen(pcap, netanim, messages, export_blocks)
+        traces.check(scenario)
+        point = scenario.at_point({})
+        resolved = point.to_yaml()
+        self._inputs = inputs = Inputs(resolved, is_single=True)
+        text = inputs.stored(resolved)
+        getattr(_latest, "close", lambda: None)()
+        self._temporary = tempfile.TemporaryDirectory(prefix="iot-ledger-") if out is None else None
+        self._folder = Path(self._temporary.name if self._temporary else out or "").absolute()
+        self._named = Path(out) if out is not None else self._folder
+        self._part = self._folder / ".run.part"  # whatever happens to the run, a result there is whole
+        _check_place(self._named, self._part)
+        if not replace:
+            folders.check_same(self._named, resolved, run, inputs)
+        inputs.check_place(self._named)
+        began, folder, part = manifest.clocks(), self._folder, self._part
+        self._describe = lambda statistics: manifest.of_run(
+            text, run, statistics, began, manifest.run_digest(text, run), traces.arguments(), point.core.warnings,
+            scenario.core.written, inputs.origins(resolved, folder), part)
+        self._session = session = Session(point.core, run, self._part, traces.arguments(), scenario.objects)
+        super().__init__(session.run, point.core, session.cast.devices)
+        self._close = weakref.finalize(self, _discard, session, self._part)
+        _latest.close = _closer(self._close, session)
+        try:
+            shutil.rmtree(self._part, ignore_errors=True)
+            self._part.mkdir(parents=True)
+            inputs.write(self._part)
+        except BaseException:
+            self.close()
+            raise
+        if self._takes_faults:
+            session.run.expect_faults()
+        self._do(session.start)
+
+    @property
+    def now(self) -> float:
+        """Simulated time since the run began [s]."""
+        return self._run.now()
+
+    def on(self, source: str, callback: Callable[[Trace], Any], nodes: str | Iterable[str] = "*") -> None:
+        """Has `callback` called with a `Trace` whenever a trace source reports something, from now on.
+
+        `source` is one of `trace_sources()`, such as MqttBroker.Received. `nodes` are names or globs.
+        """
+        listeners.listen(self._session.stage, source, callback, nodes)
+
+    def run_until(self, time: Duration) -> bool:
+        """Simulates until a time, until `pause` is called, or to the end. Returns whether the run can go on."""
+        if seconds(time) < self.now:
+            raise ValueError(f"expected a time from now, {self.now:g} s, got {time!r}")
+        goes_on: bool = self._do(self._session.advance, min(seconds(time), 1e9))
+        return goes_on
+
+    def run_for(self, duration: Duration) -> bool:
+        """Does the same for a time from now."""
+        return self.run_until(self.now + seconds(duration))
+
+    def pause(self) -> None:
+        """Has `run_until` return now. A callback or a program calls it."""
+        self._run.pause()
+
+    def finish(self) -> Result:
+        """Simulates to the end, and returns the result."""
+        while self._do(self._session.advance):
+            pass
+        return self.stop()
+
+    def stop(self) -> Result:
+        """Ends the run where it is, and returns the result. What is under way counts as unfinished or lost."""
+        statistics = self._do(self._session.finish)
+        try:
+            add_modules(self._part, self._inputs.roots(self._part))
+            Inputs().remove_older(self._folder)
+            _replace(self._folder, self._part, self._describe(statistics))
+        finally:
+            self.close()
+        result = Result(self._named if self._named.absolute() == self._folder else self._folder)
+        result.temporary_folder = self._temporary
+        return result
+
+    def close(self) -> None:
+        """Gives the run up without a result, unless it has ended."""
+        self._session.close()
+        self._close()
+
+    def __enter__(self) -> Simulation:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.close()
+
+    def _do(self, step: Callable[..., Any], *arguments: Any) -> Any:
+        was_ready = self._session.is_open and not self._session.is_busy
+        try:
+            return step(*arguments)
+        except BaseException as error:
+            if was_ready:
+                self.close()
+                if type(error) is RuntimeError and not is_blamed(error):  # a file could not be written
+                    raise OSError(str(error)) from None
+            raise
+
+
+class _Run(Simulation):
+    """One that nobody changes, so that its parts need not prepare for faults."""
+
+    _takes_faults = False
+
+
+def _discard(session: Session, part: Path) -> None:
+    session.close()
+    shutil.rmtree(part, ignore_errors=True)
+
+
+def _closer(finalizer: Callable[[], Any], session: Session) -> Callable[[], None]:
+    """What closes a simulation without keeping it in memory. @throws RuntimeError then, from within it"""
+    own = weakref.ref(session)
+
+    def close() -> None:
+        if (open_session := own()) and open_session.is_busy:
+            raise RuntimeError("a run cannot begin within another")
+        finalizer()
+
+    return close
+
+
+def _check_place(folder: Path, part: Path) -> None:
+    """Refuses a folder where files that are no run's have the names of some."""
+    if part.exists():  # of a run that was killed, perhaps while it replaced another
+        return
+    try:
+        own = manifest.load(folder)["files"]
+    except manifest.ResultError:
+        own = {}
+    for name in ("netanim.xml", *TABLES, *(() if own else (manifest.NAME,))):
+        if name not in own and (folder / name).exists():
+            raise FileExistsError(errno.EEXIST, "this file is not a run's", str(folder / name))
+
+
+def _replace(folder: Path, part: Path, facts: Mapping[str, Any]) -> None:
+    """Puts the files of a run in the place of an older one's."""
+    folders.remove_listed(folder)
+    folders.remove_points(folder, {})
+    leave_out_present(part, folder)
+    names = manifest.files_in(part)
+    for name in names:
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        os.replace(part / name, folder / name)
+    manifest.write(folder, facts, names)

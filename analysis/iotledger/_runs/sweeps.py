@@ -1,0 +1,464 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Runs every point of a sweep, each repeated, and merges what they leave.
+
+Points × repetitions become independent runs in processes of their own. Each leaves its folder
+`NNNN-<values>/runR`, complete or not at all; the merged files at the top are written when all runs
+are there. A run that is there already, from the same scenario, seed, program, profiles and code, is kept; one
+that another build of the program made is named and made anew, unless it is to be kept, too.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import errno
+import fcntl
+import os
+import shutil
+import sys
+import tempfile
+import threading
+import warnings
+from concurrent.futures import FIRST_COMPLETED, CancelledError, Future, wait
+from dataclasses import dataclass, field, replace as replace_fields
+from functools import cache
+from itertools import accumulate
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Callable, Iterable, Iterator, Mapping, Sequence
+
+from .._base import interrupts
+from .._base.points import Point, expand
+from .._base.progress import Progress, Silent, TimeLeft, for_caller
+from .._base.text import noun
+from .._base.traces import Traces
+from .._results import merge
+from .._store import folders, manifest
+from .._store.inputs import UP, Inputs, add_modules
+from . import executors
+from .workers import Outcome, Parcel, Task, UnderWay, run_in_process
+
+if TYPE_CHECKING:
+    from .._results.result import Result
+    from .._store.tables import Tables
+    from .scenario import ScenarioLike
+
+FIRST_SHARE = 0.1  # of a sweep's work, for its smallest points
+REFRESH_SECONDS = 0.5
+STOP_SECONDS = 5.0  # for runs to end when their sweep does
+
+
+class SweepError(RuntimeError):
+    """Some runs failed: there is no merged result. `failures` are their Outcomes.
+
+    If code of the user's has ended a run, the first such traceback is a note of this exception.
+    """
+
+    def __init__(self, failures: Sequence[Outcome], total: int):
+        self.failures = list(failures)
+        self.total = total
+        super().__init__(f"{len(self.failures)} of {total} {noun(total, 'runs')} failed")
+        for outcome in [own for own in self.failures if own.traceback][:1]:
+            self.add_note(f"In {'/'.join(Path(outcome.task.folder).parts[-2:])}:\n{outcome.traceback}")
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return type(self), (self.failures, self.total), vars(self)
+
+
+class SweepInterrupted(KeyboardInterrupt):
+    """Ctrl-C: finished runs are kept. `finished` of `total` are there."""
+
+    def __init__(self, finished: int, total: int):
+        self.finished = finished
+        self.total = total
+        super().__init__(f"{finished} of {total} {noun(total, 'runs')} finished")
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return type(self), (self.finished, self.total)
+
+
+@dataclass(frozen=True)
+class Plan:
+    """The runs of some points, and where they go."""
+
+    out: Path
+    points: list[Point]  # with their scenarios as they are stored
+    repetitions: int
+    costs: dict[Task, float]  # CPU time that a run is expected to take [s], in the order in which they go
+    scenario_yaml: str = ""  # of a sweep, as it is stored
+    keep: bool | None = None  # whether runs of another build stay; none if nobody can ask for that
+    inputs: Inputs = field(default_factory=Inputs)
+    resolved: Mapping[int, str] = field(default_factory=dict)  # the scenario of each point, with absolute paths
+
+    @property
+    def tasks(self) -> list[Task]:
+        """The runs, in the order in which they go."""
+        return list(self.costs)
+
+
+def make_plan(scenario: Any, out: str | Path,
+              run_point: str = "iotledger._runs.worker:run_point", traces: Traces = Traces(),
+              keep: bool | None = None, objects: Mapping[str, Any] | None = None, cores: int = 0) -> Plan:
+    """Checks a sweep's every point and lays out its runs.
+
+    @param scenario as `iotledger._core.Scenario`
+    @param traces what the runs write beside their rows
+    @param keep whether finished runs that another build of the program made are kept. A sweep that began with
+           other defaults then goes on with those
+    @param objects of a script, by the names that the scenario has for them
+    @param cores for each run, which is then cut into partitions; 0: it is not
+    @throws ScenarioError if a value does not fit the scenario, ValueError if a trace does not, or
+            if nothing here writes the format of the merged tables; what a module of the user's raises
+    """
+    traces.check(scenario)
+    merge.wants_parquet(scenario.to_yaml())
+    written = (*scenario.written, *(axis.key for axis in scenario.axes))
+    lines = tuple(scenario.warnings)
+    given = scenario
+    if keep:
+        scenario, changed = folders.with_older_defaults(Path(out), scenario)
+        if changed:
+            warnings.warn(f"{out}: goes on with the defaults that it began with "
+                          f"({folders.describe(changed)})", stacklevel=2)
+    points = expand(scenario)
+    for point in points if cores else ():
+        _check_cut(scenario.at_point(point.values))
+    if given is not scenario and [axis.key for axis in given.axes] == [axis.key for axis in scenario.axes]:
+        points = [replace_fields(own, values=named.values, folder=named.folder)  # swept files, as they were written
+                  for own, named in zip(points, expand(given))]
+    plan = plan_points(points, given.repetitions, Path(out), scenario.to_yaml(), traces, objects, cores,
+                       run_point=run_point, warnings=lines, written=written)
+    # A resolved scenario has its repetitions only together with axes.
+    lacks_them = plan.repetitions > 1 and "\nsweep:" not in plan.scenario_yaml
+    repetitions = f"sweep:\n  repetitions: {plan.repetitions}\n" if lacks_them else ""
+    return replace_fields(plan, keep=keep, scenario_yaml=plan.scenario_yaml + repetitions)
+
+
+def _check_cut(scenario: Any) -> None:
+    from .. import _core
+
+    _core.cut(scenario)
+
+
+def plan_points(points: list[Point], repetitions: int, out: Path, scenario_yaml: str = "",
+                traces: Traces = Traces(), objects: Mapping[str, Any] | None = None, cores: int = 0,
+                **options: Any) -> Plan:
+    """Lays out the runs of some points. @param objects, cores as `make_plan` has them @param options of each Task"""
+    costs = {}
+    resolved = {point.number: point.yaml for point in points}
+    inputs = Inputs(scenario_yaml, resolved.values())
+    parcels = _pack(points, objects or {}, inputs, out) if any(point.own_parts for point in points) else {}
+    points = [replace_fields(point, yaml=inputs.stored(point.yaml, UP)) for point in points]
+    for point in _in_order(points):
+        folder = out / point.folder
+        parcel = parcels.get(point.number)
+        origins = tuple(inputs.origins(resolved[point.number], out).items())
+        for run in range(1, repetitions + 1):
+            digest = manifest.run_digest(point.yaml, run, parcel.digest if parcel else "", cores > 0)
+            costs[Task(point.number, run, str(folder / "scenario.yaml"), str(folder / f"run{run}"), digest,
+                       traces=traces.of_run(run), parcel=parcel, cores=cores, origins=origins, **options)] = point.cost
+    return Plan(out, points, repetitions, costs, inputs.stored(scenario_yaml), inputs=inputs, resolved=resolved)
+
+
+def _pack(points: Sequence[Point], given: Mapping[str, Any], inputs: Inputs, out: Path) -> dict[int, Parcel]:
+    """Checks the parts in Python of a sweep. @return what the runs need of this process, by point"""
+    from .._parts import own_code, script_objects
+
+    uses = [own_code.Use(*row) for point in points for row in point.own_parts]
+    objects = own_code.with_script(uses, script_objects.Objects(given))
+    inputs.modules = own_code.check(uses, objects)
+    path = tuple(os.path.abspath(folder) for folder in sys.path)
+
+    @cache
+    def pack(names: tuple[str, ...]) -> Parcel:
+        own = script_objects.Objects({name: objects[name] for name in names})
+        sources = {file: text for part in own.values() for file, text in own_code.sources_of(part).items()}
+        pickled, digest, older = own.pickle() if names else (b"", "", "")
+        return Parcel(path, names, pickled, digest, tuple(sources.items()), older)
+
+    return {point.number: replace_fields(pack(objects.named_in(point.yaml, [row[1] for row in point.own_parts])),
+                                         roots=inputs.roots(out, point.yaml), parts=inputs.parts(point.yaml, UP))
+            for point in points if point.own_parts}
+
+
+def _in_order(points: Sequence[Point]) -> list[Point]:
+    """Small points first, so that there is soon something to see. The others go longest first: a long run that began
+    last would leave cores without work."""
+    rising = sorted(points, key=lambda point: point.cost)
+    sums = list(accumulate(point.cost for point in rising))
+    small = sum(cost <= FIRST_SHARE * sums[-1] for cost in sums)
+    return rising[:small] + sorted(rising[small:], key=lambda point: -point.cost)
+
+
+def execute(plan: Plan, jobs: int | None = None, executor: Any = None, progress: Progress | None = None,
+            replace: bool = False, answer: Callable[[Tables], None] | None = None) -> Tables:
+    """Makes the runs of a plan that are not there yet, then writes the merged files.
+
+    @param jobs processes at a time on this machine; without one, a process per core
+    @param executor as `sweep` has it
+    @param replace whether results of another scenario may go; those of its runs that fit are kept
+    @param answer called with the merged tables as soon as they are summed up, before there are a report and plots
+    @return the merged tables
+    @throws OtherResults if there are such and they may not, SweepError, SweepInterrupted, OSError if
+            the output folder cannot be written, or holds files of others in the place of results;
+            ExecutorError before anything changes there
+    """
+    if cores := max((task.cores for task in plan.tasks), default=0):
+        jobs = jobs or max(executors.default_jobs() // cores, 1)
+        if executor == executors.MPI:  # all ranks share each run
+            executors.join_job()
+            plan = replace_fields(plan, costs={replace_fields(task, has_ranks=True): cost
+                                               for task, cost in plan.costs.items()})
+            executor, jobs = None, 1
+    with executors.opened(executor, jobs) as (executor, jobs), locked(plan.out):
+        make_runs(plan, begin(plan, replace), jobs, executor, progress)
+        try:
+            tables = merge.publish(plan.out, plan.points, plan.repetitions, plan.scenario_yaml, answer)
+            merge.withdraw_unfinished(plan.out)
+            return tables
+        except BaseException:  # a full disk, Ctrl-C
+            _withdraw_merged(plan.out)
+            raise
+
+
+def begin(plan: Plan, replace: bool) -> list[Task]:
+    """Makes the folder of a plan that of an unfinished sweep. @return as `prepare` does @throws as `execute` does"""
+    _check_place(plan.out)
+    changed = {} if replace else folders.check_same(plan.out, plan.inputs.scenario_yaml, inputs=plan.inputs)
+    plan.inputs.check_place(plan.out)
+    _withdraw_merged(plan.out)
+    plan.inputs.remove_older(plan.out)
+    merge.write_text(plan.out / "scenario.yaml", plan.scenario_yaml)
+    return prepare(plan, changed, replace)
+
+
+def prepare(plan: Plan, changed: folders.Pairs | None = None, replace: bool = True) -> list[Task]:
+    """Writes the scenarios of a plan's points and the files that they name, and removes the runs of others.
+
+    @param changed defaults that are others than when the sweep began, there and here
+    @param replace whether runs beyond the plan's repetitions go, too
+    @return the runs that are not there yet, or that another build made and that are not to be kept
+    """
+    planned = {point.folder: plan.repetitions if replace else sys.maxsize for point in plan.points}
+    plan.inputs.write(plan.out)
+    for point in plan.points:
+        folder = plan.out / point.folder
+        _adopt(folder, planned, point.yaml)
+        folder.mkdir(exist_ok=True)
+        merge.write_text(folder / "scenario.yaml", point.yaml)
+    folders.remove_points(plan.out, planned)
+    missing = [task for task in plan.tasks if not _is_finished(task)]
+    others = {task for task in missing if _is_of_another_build(plan, task, changed or {})}
+    if plan.keep:
+        missing = [task for task in missing if task not in others]
+    elif others:
+        _name_others(plan, len(others), changed)
+    for task in set(plan.tasks).difference(missing):
+        add_modules(Path(task.folder), task.parcel.roots if task.parcel else ())
+    return missing
+
+
+def _is_finished(task: Task, contents: bool = True) -> bool:
+    return manifest.is_finished(task.folder, task.digest, task.traces, contents,
+                                task.parcel.folders if task.parcel else ())
+
+
+def _is_of_another_build(plan: Plan, task: Task, changed: folders.Pairs) -> bool:
+    parcel = task.parcel or Parcel(())
+    return folders.has_run(Path(task.folder), plan.resolved[task.point], plan.inputs, task.run, task.traces, changed,
+                           (parcel.digest, parcel.older_digest), parcel.folders, task.cores > 0)
+
+
+def _name_others(plan: Plan, count: int, changed: folders.Pairs | None) -> None:
+    """Says that finished runs are made anew, while there is time to stop that."""
+    since = f"; defaults have changed since ({folders.describe(changed)})" if changed else ""
+    way = "" if plan.keep is None else "; --keep (in Python keep=True) keeps such runs"
+    warnings.warn(f"{plan.out}: {count} finished {noun(count, 'runs')} of another build of the program "
+                  f"{'is' if count == 1 else 'are'} made anew{since}{way}", stacklevel=3)
+
+
+def make_runs(plan: Plan, waiting: Sequence[Task], jobs: int | None = None, executor: Any = None,
+              progress: Progress | None = None) -> None:
+    """Makes those runs of a plan that `prepare` found missing. @throws SweepError, SweepInterrupted"""
+    if not waiting:
+        return
+    progress = progress or Silent()
+    try:
+        with executors.opened(executor, jobs) as (executor, jobs):
+            progress.begin(len(plan.tasks), len(plan.tasks) - len(waiting), jobs,
+                           max(sum(plan.costs[task] for task in waiting) / jobs, *(plan.costs[task] for task in waiting)))
+            failures = _run_all(waiting, plan.costs, jobs, executor, progress)
+    except KeyboardInterrupt:
+        left = sum(not _is_finished(task, contents=False) for task in waiting)
+        raise SweepInterrupted(len(plan.tasks) - left, len(plan.tasks)) from None
+    finally:
+        progress.end()
+    if failures:
+        raise SweepError(failures, len(plan.tasks))
+
+
+def _run_all(tasks: Sequence[Task], costs: Mapping[Task, float], jobs: int, executor: Any,
+             progress: Progress) -> list[Outcome]:
+    """Makes runs, the first first. @return the outcomes of those that failed."""
+    left = TimeLeft({task: costs[task] for task in tasks}, jobs)
+    failures: list[Outcome] = []
+    pending: dict[Future, Task] = {}
+    try:
+        with UnderWay(tasks) as under_way, interrupts.held_back() as let_through:
+            for task in tasks:
+                pending[executor.submit(run_in_process, task)] = task
+            while pending:
+                if len(pending) <= 2 * jobs:
+                    _load_report()
+                ended, _ = wait(pending, REFRESH_SECONDS, FIRST_COMPLETED)
+                let_through()
+                for future in ended:
+                    outcome = _outcome_of(future, pending.pop(future))
+                    left.finish(outcome.task, outcome.seconds)
+                    if outcome.error:
+                        failures.append(outcome)
+                elapsed = under_way.elapsed()
+                longest = next(iter(elapsed), None)
+                progress.update(len(tasks) - len(pending) - len(failures), len(failures),
+                                left.seconds(elapsed), left.share_done(elapsed),
+                                under_way.simulated(longest) if longest else 0.0)
+    except BaseException:
+        wait([future for future in pending if not future.cancel()], STOP_SECONDS)
+        raise
+    return sorted(failures, key=lambda outcome: (outcome.task.point, outcome.task.run))
+
+
+@cache
+def _load_report() -> None:
+    """Has another thread load what sums the runs up, once: it takes half a second, which the last runs hide."""
+    def load() -> None:
+        from .._results import report  # noqa: F401
+
+    threading.Thread(target=load).start()
+
+
+def _outcome_of(future: Future, task: Task) -> Outcome:
+    """A future's outcome, also when its executor lost it."""
+    try:
+        return future.result()
+    except CancelledError:
+        return Outcome(task, 0.0, "lost, as the executor has gone")
+    except Exception as error:  # whatever the executor could not do
+        return Outcome(task, 0.0, f"{type(error).__name__}: {error}")
+
+
+def _check_place(out: Path) -> None:
+    """Refuses a folder where files that are no results have the names of some."""
+    with contextlib.suppress(manifest.ResultError):
+        manifest.load(out)
+        return
+    if not any(out.glob(f"{folders.POINTS}/scenario.yaml")):  # the first that a sweep leaves
+        for name in (manifest.NAME, "scenario.yaml", *merge.DERIVED, *merge.TABLES):
+            if (out / name).exists():
+                raise FileExistsError(errno.EEXIST, "this file is not a sweep's", str(out / name))
+
+
+def _adopt(folder: Path, planned: Iterable[str], scenario_yaml: str) -> None:
+    """Renames a point's folder whose number changed because the sweep grew or shrank, or whose label changed
+    because a swept file is named by its copy."""
+    number, dash, label = folder.name.partition("-")
+    if dash and not folder.exists():
+        for other in sorted(folder.parent.glob("[0-9]*-*")):
+            if other.name not in planned and (other.name.partition("-")[2] == label or other.name.startswith(
+                    f"{number}-") and merge.has_text(other / "scenario.yaml", scenario_yaml)):
+                other.rename(folder)
+                return
+
+
+def _withdraw_merged(out: Path) -> None:
+    """Removes merged files, which must not outlive the runs they were made from."""
+    merge.withdraw_unfinished(out)
+    folders.remove_listed(out, keep="scenario.yaml")
+    for name in (manifest.NAME, *merge.DERIVED, *merge.TABLES):
+        (out / name).unlink(missing_ok=True)
+        (out / f"{name}.part").unlink(missing_ok=True)
+
+
+def _remove_leftovers(out: Path) -> None:
+    """Removes what processes left that were killed."""
+    for part in (*out.glob(".running*"), *out.glob("*/.run*.part")):
+        shutil.rmtree(part, ignore_errors=True)
+
+
+@contextlib.contextmanager
+def locked(out: Path) -> Iterator[None]:
+    """Holds an output folder, made if need be, for one sweep at a time; leftovers of killed ones go."""
+    out.mkdir(parents=True, exist_ok=True)
+    handle = os.open(out, os.O_RDONLY)
+    try:
+        if not os.access(out, os.W_OK | os.X_OK):
+            raise PermissionError(13, "Permission denied", str(out))
+        try:
+            fcntl.flock(handle, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError as error:
+            raise BlockingIOError(error.errno, "another run is writing here", str(out)) from None
+        _remove_leftovers(out)
+        try:
+            yield
+        finally:
+            _remove_leftovers(out)
+    finally:
+        os.close(handle)
+
+
+def sweep(scenario: ScenarioLike, axes: Mapping[str, Iterable[Any]] | None = None,
+          repetitions: int | None = None, jobs: int | None = None, executor: Any = None,
+          out: str | os.PathLike[str] | None = None,
+          pcap: bool | str | Iterable[str] = False, netanim: bool = False,
+          messages: bool = False, export_blocks: bool = False, replace: bool = False,
+          keep: bool = False, *, devices: Mapping[str, Any] | None = None, progress: bool = False,
+          cores: int | None = None) -> Result:
+    """Runs a scenario at every combination of values, and returns the merged tables.
+
+        study = il.sweep("scenarios/telemetry.yaml", {"network.link.loss": [0, 0.01, 0.05]}, repetitions=5)
+        study.plot("latency", "p95").savefig("loss.pdf")
+
+    Each run has a process of its own. Ctrl-C stops them. With `out`, a repeated call goes on from the runs that had
+    finished, unless your code has changed.
+
+    Args:
+        scenario: A `Scenario`, a file, or a dict that says what a file would.
+        axes: Values by key, as `{"keyVerification.devices": [3, 10]}`. By default, the scenario's own sweep.
+        repetitions: Runs of each point. By default, those of the scenario.
+        jobs: Processes at a time on this machine. By default, one for each core.
+        executor: What makes the runs instead: `dask://HOST:PORT`, `mpi`, or an executor as those of
+            `concurrent.futures`, whose workers can import iotledger. All must see `out` under the same path.
+        out: Folder for the results. Without it they last as long as the result.
+        pcap, netanim, messages, devices: As in `run`.
+        export_blocks: As in `run`, of each point's first run.
+        replace: Whether the results of another scenario in `out` may go. Runs that fit are kept.
+        keep: Whether finished runs that another build of the program made are kept. Otherwise they are made anew,
+            with a warning.
+        progress: Whether to show how far the sweep is, as the command does; also in a notebook.
+        cores: Processor cores for each run. Its sites, or its bridged brokers, then simulate side by side. The
+            results are the same for any number.
+
+    Raises:
+        ScenarioError: The scenario is wrong at some point, or cannot be cut for `cores`. Nothing has run.
+        FileExistsError: `out` has other results.
+        SweepError: Runs have failed. It shows the traceback if your own code has ended one.
+    """
+    from .._results.result import Result
+    from .scenario import Scenario
+
+    if cores is not None and cores < 1:
+        raise ValueError(f"cores: expected a whole number from 1, got '{cores}'")
+    scenario = Scenario.of(scenario, devices)
+    if axes is not None:
+        scenario.set("sweep", {**{key: list(values) for key, values in axes.items()},
+                               "repetitions": scenario.repetitions})
+    if repetitions is not None:
+        scenario.set("sweep.repetitions", repetitions)
+    temporary = tempfile.TemporaryDirectory(prefix="iot-ledger-") if out is None else None
+    folder = Path(temporary.name if temporary else out or "")
+    traces = Traces.chosen(pcap, netanim, messages, export_blocks)
+    execute(make_plan(scenario.core, folder, traces=traces, keep=keep, objects=scenario.objects, cores=cores or 0),
+            jobs, executor, for_caller() if progress else None, replace)
+    result = Result(folder)
+    result.temporary_folder = temporary
+    return result

@@ -1,0 +1,113 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""One run in a process of its own: `python3 -m iotledger.worker PARENT`, started by `workers`.
+
+It reads a task as JSON from standard input, runs it and writes the run's files and its manifest
+into the task's folder. What goes wrong is said on standard error, with exit code 1, or with
+`workers.OWN_ERROR` for an exception of the user's code.
+"""
+
+from __future__ import annotations
+
+import importlib
+import json
+import os
+import platform
+import resource
+import signal
+import sys
+import threading
+import time
+from functools import partial
+from pathlib import Path
+from typing import Any, Callable, Mapping
+
+from .._base import interrupts
+from .._store import manifest
+
+REPORT_SECONDS = 0.5  # between two reports to the sweep
+
+RunPoint = Callable[[str, int, str, Mapping[str, Any]], Mapping[str, Any]]
+
+
+def run_point(scenario_file: str, run: int, out_dir: str,
+              traces: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Runs a scenario file without a sweep. @return the runner's statistics."""
+    from .. import _core
+
+    return _core.run(_core.Scenario.load(scenario_file), run, out_dir, **traces)
+
+
+def find(reference: str) -> RunPoint:
+    """The function that `module:name` names."""
+    module, name = reference.split(":")
+    return getattr(importlib.import_module(module), name)
+
+
+def execute(task: Mapping[str, Any]) -> None:
+    """Runs one task: `scenario` (file), `run`, `out` (folder), `digest`, `runPoint`, `traces`,
+    `warnings`, `written`, `origins`, `parcel` if it has parts in Python, and `cores` and `rank` if it is cut."""
+    began = manifest.clocks()
+    parcel = task.get("parcel")
+    run = partial(find("iotledger._runs.worker_parts:run_point"), parcel=parcel) if parcel else find(task["runPoint"])
+    if task["traces"]["pcap"]:  # a file per node, all open at once
+        most = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+        resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
+    text = Path(task["scenario"]).read_text(encoding="utf-8")
+    cores = task.get("cores", 0)
+    if manifest.run_digest(text, task["run"], parcel["digest"] if parcel else "", cores > 0) != task["digest"]:
+        raise RuntimeError(f"{platform.node()}: expected the build of iot-ledger that began the sweep, got another")
+    statistics = _run_cut(task) if cores else run(task["scenario"], task["run"], task["out"], task["traces"])
+    if statistics is None:
+        return  # the first rank writes the manifest
+    facts = manifest.of_run(text, task["run"], statistics, began, task["digest"], task["traces"],
+                            task["warnings"], task["written"], dict(task.get("origins", ())),
+                            Path(task["scenario"]).parent)
+    manifest.write(task["out"], facts, manifest.files_in(task["out"]))
+
+
+def _run_cut(task: Mapping[str, Any]) -> Mapping[str, Any] | None:
+    from . import partitions
+
+    return partitions.run(task["scenario"], task["run"], Path(task["out"]), task["cores"],
+                          partitions.Ranks.over_pipe(*task["rank"]) if task["rank"] else partitions.Ranks())
+
+
+def _report(mark: Path) -> None:
+    """Says in the run's mark how much time it has simulated, and ends this process when its sweep has ended:
+    the mark's folder is gone then."""
+    while True:
+        core = sys.modules.get("iotledger._runs.partitions") or sys.modules.get("iotledger._core")
+        simulated = getattr(core, "simulated_seconds", float)()
+        try:
+            mark.write_text(f"{simulated:.9g}", encoding="utf-8")
+        except FileNotFoundError:
+            os._exit(1)
+        except OSError:
+            pass  # a full disk is no matter here
+        time.sleep(REPORT_SECONDS)
+
+
+def main() -> int:
+    """Entry point."""
+    signal.signal(signal.SIGINT, signal.SIG_DFL)  # a run in C++ code could not stop otherwise
+    interrupts.end_with_parent()
+    request = sys.stdin.read()  # to its end, which comes early if the parent dies
+    if os.getppid() != int(sys.argv[1]):
+        return 1  # the parent died before it could be watched
+    task = json.loads(request)
+    threading.Thread(target=_report, args=(Path(task["mark"]),), daemon=True).start()
+    try:
+        execute(task)
+    except (ValueError, RuntimeError, OSError) as error:
+        print(error, file=sys.stderr)
+        return 1
+    except MemoryError:
+        print("this machine's memory is too small for it", file=sys.stderr)
+        return 1
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,226 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Runs in fresh processes: one process per run, whatever executor hands them out.
+
+A process of its own keeps a crash to the one run and makes the peak memory that run's. Files appear
+under the run's name only when the run is complete.
+
+A sweep and its runs tell each other how they are by the sweep's folder alone, which all machines see:
+a run under way has a file in `.running`, in which stands how much time it has simulated [s], and ends
+itself when that folder is gone.
+"""
+
+from __future__ import annotations
+
+import base64
+import contextlib
+import glob
+import json
+import os
+import platform
+import shutil
+import signal
+import subprocess
+import sys
+import time
+from dataclasses import asdict, dataclass, field
+from functools import partial
+from pathlib import Path
+from typing import Iterable
+
+from .._base.traces import Traces
+from .._store.inputs import Roots, add_modules
+from .partition_ranks import run_on_all
+
+STDERR_LINES = 3  # last lines of a failed run's standard error that are shown
+OWN_ERROR = 3  # exit code of a run that the user's code has ended; its standard error is the traceback
+PRINTED = "printed.txt"  # what that code has printed, in a run's results
+# Of the environment, what runs on another machine need as well: how fast they are and what they find.
+CARRIED = ("IOT_LEDGER_PROFILES", "LD_PRELOAD", "NS_GLOBAL_VALUE")
+
+
+# A run makes and drops packets and messages of all sizes by the million: as the heap fills, glibc's allocator
+# takes ever longer to find room, jemalloc does not. Of ns-3's schedulers, which all keep the same order, the
+# one on a priority queue costs least.
+SCHEDULER = "SchedulerType=ns3::PriorityQueueScheduler"
+HUGE_PAGE = Path("/sys/kernel/mm/transparent_hugepage/hpage_pmd_size")  # [B]
+ALLOCATORS = (f"{glob.escape(sys.prefix)}/lib/libjemalloc.so.2", "/usr/lib/*/libjemalloc.so.2", "/usr/lib*/libjemalloc.so.2")
+
+
+def tuned_environment() -> dict[str, str]:
+    """The environment of a process that simulates; what the user has set stays."""
+    allocators = [path for pattern in ALLOCATORS for path in glob.glob(pattern)]
+    tuned = {"NS_GLOBAL_VALUE": SCHEDULER, **({"LD_PRELOAD": allocators[0]} if allocators else {})}
+    # Huge pages save page faults. Those of some ARM kernels would waste 512 MB.
+    if allocators and HUGE_PAGE.exists() and int(HUGE_PAGE.read_text(encoding="ascii")) <= 2 << 20:
+        tuned["MALLOC_CONF"] = "thp:always"
+    return {**tuned, **os.environ}
+
+
+def _carried() -> tuple[tuple[str, str], ...]:
+    return tuple((name, os.environ[name]) for name in CARRIED if name in os.environ)
+
+
+@dataclass(frozen=True)
+class Parcel:
+    """What a run with parts in Python needs of the process that began the sweep."""
+
+    path: tuple[str, ...]  # where that finds modules
+    names: tuple[str, ...] = ()  # of the objects of a script that the run's scenario has
+    pickled: bytes = field(default=b"", repr=False)  # these objects
+    digest: str = ""  # of them
+    sources: tuple[tuple[str, str], ...] = field(default=(), repr=False)  # files in which they were written, and texts
+    older_digest: str = ""  # of the objects, as earlier releases made it
+    roots: Roots = ()
+    parts: tuple[tuple[str, str], ...] = ()  # what the stored scenario calls each part, and the resolved one
+
+    @property
+    def folders(self) -> tuple[str, ...]:
+        """Where the run looks for modules."""
+        return (*(root for root, _ in self.roots), *self.path, os.getcwd())
+
+
+@dataclass(frozen=True)
+class Task:
+    """One run to make."""
+
+    point: int
+    run: int
+    scenario: str  # file of the point's resolved scenario
+    folder: str    # where the finished run will be
+    digest: str
+    run_point: str = "iotledger._runs.worker:run_point"  # module:function
+    traces: Traces = Traces()
+    warnings: tuple[str, ...] = ()  # of reading the scenario, for the manifest
+    written: tuple[str, ...] | None = None  # keys of the scenario that somebody wrote, for the manifest
+    directory: str = field(default_factory=os.getcwd)  # from which files are named
+    environment: tuple[tuple[str, str], ...] = field(default_factory=_carried)
+    parcel: Parcel | None = None  # none without parts in Python
+    cores: int = 0  # how many of its partitions simulate at a time; 0: it is not cut
+    has_ranks: bool = False  # its partitions go to all processes of the MPI job
+    origins: tuple[tuple[str, str], ...] = ()  # as `Inputs.origins` has them, for the manifest
+
+    @property
+    def log(self) -> Path:
+        """Where a failed run's standard error is kept."""
+        return Path(self.directory, f"{self.folder}-stderr.txt")
+
+    @property
+    def mark(self) -> Path:
+        """The file that is there while the run is under way."""
+        return Path(self.directory, self.folder).parents[1] / ".running" / f"{self.point}-{self.run}"
+
+
+@dataclass(frozen=True)
+class Outcome:
+    """How a run ended: `error` is empty when it finished."""
+
+    task: Task
+    seconds: float  # wall time
+    error: str = ""
+    traceback: str = ""  # of the user's code, if that has ended the run
+
+
+def run_in_process(task: Task) -> Outcome:
+    """Makes one run in a new process and waits for it."""
+    began = time.monotonic()
+    folder = Path(task.directory, task.folder)
+    part = folder.with_name(f".{folder.name}.{platform.node()}.{os.getpid()}.part")
+    if not task.mark.parent.is_dir():
+        return Outcome(task, 0.0, f"{folder.parents[1]}: expected the sweep's output folder under the same "
+                       f"path on every machine, {platform.node()} has it not")
+    traceback = ""
+    try:
+        task.mark.touch()
+        shutil.rmtree(part, ignore_errors=True)
+        part.mkdir()
+        task.log.write_bytes(b"")
+        code = run_on_all(partial(_start_worker, task, part)) if task.has_ranks else _start_worker(task, part).wait()
+        if code == 0:
+            shutil.rmtree(folder, ignore_errors=True)
+            os.replace(part, folder)
+            os.truncate(task.log, 0)
+            add_modules(folder, task.parcel.roots if task.parcel else ())
+        error = "" if code == 0 else _failure(code, task.log)
+        if code == OWN_ERROR and task.parcel:
+            traceback = task.log.read_text(encoding="utf-8", errors="replace").rstrip()
+            error = ", ".join(traceback.splitlines()[-2:])
+        if not task.log.stat().st_size:
+            task.log.unlink()
+    except OSError as problem:
+        error = f"{problem.filename2 or problem.filename}: {problem.strerror}"
+    finally:
+        shutil.rmtree(part, ignore_errors=True)
+        task.mark.unlink(missing_ok=True)
+    return Outcome(task, time.monotonic() - began, error, traceback)
+
+
+def _start_worker(task: Task, part: Path, rank: tuple[int, int, int] | None = None) -> subprocess.Popen[bytes]:
+    """Starts a run's process. @param rank of an MPI job: its number, how many there are, and a pipe to the others"""
+    request = {"scenario": task.scenario, "run": task.run, "out": str(part), "mark": str(task.mark),
+               "digest": task.digest, "runPoint": task.run_point, "traces": task.traces.arguments(),
+               "warnings": list(task.warnings), "written": task.written, "cores": task.cores, "rank": rank,
+               "origins": task.origins}
+    if task.parcel:
+        request["parcel"] = {**asdict(task.parcel), "pickled": base64.b64encode(task.parcel.pickled).decode()}
+    package = str(Path(__file__).resolve().parents[2])
+    paths = [package, os.environ.get("PYTHONPATH", "")]
+    environment = {"PYTHONHASHSEED": "0",  # so that a set of texts has the same order in each run
+                   **tuned_environment(), **dict(task.environment), "PYTHONPATH": os.pathsep.join(filter(None, paths))}
+    with open(task.log, "ab") as log:
+        process = subprocess.Popen(
+            [sys.executable, "-P", "-m", "iotledger._runs.worker", str(os.getpid())], env=environment,
+            cwd=task.directory, stdin=subprocess.PIPE, stdout=log, stderr=log, pass_fds=rank[2:] if rank else ())
+    assert process.stdin
+    with contextlib.suppress(BrokenPipeError), process.stdin as pipe:  # its exit code says why
+        pipe.write(json.dumps(request).encode())
+    return process
+
+
+def _failure(code: int, log: Path) -> str:
+    """What to tell the user about a process that ended with @p code."""
+    lines = log.read_text(encoding="utf-8", errors="replace").splitlines()
+    said = " | ".join(line.strip() for line in lines[-STDERR_LINES:] if line.strip())
+    return f"{how_ended(code)}: {said}" if said else how_ended(code)
+
+
+def how_ended(code: int) -> str:
+    """What a process's return code means."""
+    return f"ended by {signal.Signals(-code).name}" if code < 0 else f"exit code {code}"
+
+
+class UnderWay:
+    """The runs of one or several sweeps that are under way, on whatever machine; they end when this does."""
+
+    def __init__(self, tasks: Iterable[Task]):
+        """@param tasks one at least"""
+        self._tasks = {task.mark: task for task in tasks}
+        self._folders = {mark.parent for mark in self._tasks}
+        self._began: dict[Path, float] = {}  # monotonic time
+
+    def __enter__(self) -> UnderWay:
+        for folder in self._folders:
+            folder.mkdir()
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        for folder in self._folders:
+            gone = folder.with_name(f"{folder.name}.part")
+            folder.rename(gone)  # at once: a run may be about to begin
+            shutil.rmtree(gone, ignore_errors=True)
+
+    def elapsed(self) -> dict[Task, float]:
+        """@return for how long each has run [s], the longest first."""
+        now = time.monotonic()
+        self._began = {mark: self._began.get(mark, now) for folder in self._folders for mark in folder.iterdir()}
+        return {self._tasks[mark]: now - began
+                for mark, began in sorted(self._began.items(), key=lambda entry: entry[1])}
+
+    @staticmethod
+    def simulated(task: Task) -> float:
+        """@return how much time one of them has simulated [s], 0 before it says so."""
+        try:
+            return float(task.mark.read_bytes())
+        except (OSError, ValueError):  # it has ended, or begins, or is writing
+            return 0.0

@@ -1,0 +1,282 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`serve`: one run in real time, with ports for real programs. Its results are those of a sweep of one run."""
+
+from __future__ import annotations
+
+import contextlib
+import errno
+import itertools
+import json
+import shutil
+import signal
+import socket
+import sys
+import time
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Callable, Iterator, Mapping, Sequence
+
+from .. import _core
+from .._base.interrupts import SIGNALS
+from .._base.points import file_name, yaml_value
+from .._base.text import clipped, human
+from .._base.traces import Traces
+from .._parts.script_objects import Objects
+from .._results import merge
+from .._runs import sweeps
+from .._runs.session import Session
+from .._store import folders, manifest
+from .._store.inputs import RECORDING, add_modules
+from . import serve_files
+from .serve_address import ALLOW, LOOPBACK, Address
+from .serve_sockets import Sockets
+from .serving import Limits, Serving
+
+if TYPE_CHECKING:
+    from .._store.tables import Tables
+
+USUAL_PORTS = {"mqtt": 1883, "mqtts": 8883, "fabric": 7051}  # IANA; Fabric's core.yaml
+# Events that are shown as they happen.
+SHOWN = ("crash", "restart", "link-down", "link-down-ended", "malformed", "refused", "lag-exceeded", "memory-limit",
+         "connection-limit")
+MOST_SHOWN = 100
+
+
+@dataclass(frozen=True)
+class Wishes:
+    """What the command line says beside the scenario."""
+
+    mqtt: Sequence[Address] = ()
+    fabric: Sequence[Address] = ()
+    broker: Address | None = None
+    speed: float = 1.0
+    allows_remote: bool = False
+
+    def check(self) -> None:
+        """Refuses what is not on loopback, before any socket is made. @throws ValueError"""
+        for flag, addresses in (("--mqtt", self.mqtt), ("--fabric", self.fabric), ("--broker", [self.broker])):
+            for address in filter(None, addresses):
+                if not address.is_loopback and not self.allows_remote:
+                    raise ValueError(f"{flag}: expected an address on loopback such as {LOOPBACK}, or {ALLOW}, "
+                                     f"got '{address}'")
+
+    def section(self) -> str:
+        """The section `serve` as YAML, where the scenario does not say otherwise."""
+        return json.dumps({"serve": {
+            **({"mqtt": [{"node": f"guest{number + 1}"} for number in range(len(self.mqtt))]} if self.mqtt else {}),
+            **({"fabric": [{"node": "guest1"}]} if self.fabric else {}),
+            **({"realBroker": True} if self.broker else {})}})
+
+
+def choose_point(scenario: _core.Scenario, wishes: Wishes) -> _core.Scenario:
+    """The scenario that is served: its sweep's first point, with ports to all that it has if none are named.
+
+    @throws ValueError
+    """
+    if scenario.axes:
+        first = {axis.key: axis.values[0] for axis in scenario.axes}
+        print(f"warning: serves the first point of the sweep, {', '.join(map(' '.join, first.items()))}; "
+              "choose another with --set", file=sys.stderr)
+    point = scenario.at_point({axis.key: axis.values[0] for axis in scenario.axes})
+    section = yaml_value(point.to_yaml())["serve"]
+    if wishes.broker:
+        point.set("serve.realBroker", "true", "--broker")
+    elif section["realBroker"]:
+        raise ValueError("--broker: expected HOST:PORT, as the scenario has serve.realBroker")
+    for protocol, is_there in (("mqtt", point.has("mqtt") or not point.has("fabric")), ("fabric", point.has("fabric"))):
+        is_usual = is_there and not (section["mqtt"] or section["fabric"] or wishes.broker)
+        is_wanted = getattr(wishes, protocol) or is_usual
+        if is_wanted and not section[protocol]:
+            point.set(f"serve.{protocol}", "[{node: guest1}]", f"--{protocol}")
+    return point
+
+
+def choose_folder(name: str) -> Path:
+    """results/NAME-served, or with the first number that is free: a recording cannot be made again."""
+    stem = Path("results") / file_name(f"{name}-served")[:240]
+    numbered = (Path(f"{stem}-{number}") for number in itertools.count(2))
+    return next(folder for folder in itertools.chain([stem], numbered) if not folder.exists())
+
+
+def serve(point: _core.Scenario, wishes: Wishes, out: Path, replace: bool, traces: Traces,
+          answer: Callable[[Tables], None]) -> Mapping[str, Any]:
+    """Serves a scenario without a sweep until it ends or a signal comes, and writes the results.
+
+    @param answer as `sweeps.execute` has it @return the run's manifest
+    @throws ValueError if a wish cannot be met; what `sweeps.execute` and a `Session` raise
+    """
+    traces.check(point)
+    with contextlib.ExitStack() as stack:
+        listeners = {protocol: [stack.enter_context(_listen(f"--{protocol}", address))
+                                for address in getattr(wishes, protocol)] for protocol in ("mqtt", "fabric")}
+        _check_broker(wishes.broker)
+        is_new = not out.exists()
+        stack.enter_context(sweeps.locked(out))
+        plan = _begin(point, out, replace, traces)
+        task = plan.tasks[0]
+        began = manifest.clocks()
+        session = Session(point, task.run, Path(task.folder), traces.arguments(), Objects({}))
+        stack.callback(session.close)
+        try:
+            session.start()
+            ports = session.run.serve()
+            if not session.advance():  # until the ports may open
+                session.finish()  # it may tell why
+                raise ValueError("timeLimit: expected a time after serve.warmUp")
+            opened = _open_ports(ports.describe(), listeners, wishes, stack)
+        except BaseException:
+            if is_new:
+                shutil.rmtree(out)  # nothing has come in yet
+            raise
+        serve_files.write(out / serve_files.FOLDER, [port for port, _ in opened], ports.credentials())
+        sockets = Sockets(ports, [listener for _, listener in opened], wishes.broker,
+                          int(point.get("serve.maxConnections")))
+        with contextlib.closing(sockets):
+            serving = Serving(session.run, ports, sockets, wishes.speed, Limits(
+                _core.seconds(point.get("serve.maxLag")) or 0.0, _core.size(point.get("serve.maxMemory")) or 0), out)
+            status = Status(session.run, serving, sockets)
+            with _stopped_by_signals(serving), contextlib.closing(status):
+                _announce([port for port, _ in opened], wishes.broker, out)
+                session.drive(lambda: serving.go(status.show))
+        facts = manifest.of_run(plan.points[0].yaml, task.run, session.finish(), began, task.digest, traces.arguments(),
+                                task.warnings, task.written, dict(task.origins), Path(task.scenario).parent)
+        facts |= {"lagSeconds": serving.lag.facts(), "speed": wishes.speed}
+        manifest.write(task.folder, facts, manifest.files_in(task.folder))
+        add_modules(Path(task.folder), plan.inputs.roots(out))
+        merge.publish(out, plan.points, 1, plan.scenario_yaml, answer)
+    print(f"lag:     {serving.lag}")
+    return facts
+
+
+def _listen(flag: str, address: Address) -> socket.socket:
+    try:
+        return address.listen()
+    except OSError as error:
+        reason = str(error.strerror or error).partition(" (while")[0]
+        raise ValueError(f"{flag}: expected a port that can be opened, got '{address}' ({reason})") from None
+
+
+def _check_broker(broker: Address | None) -> None:
+    try:
+        if broker:
+            socket.create_connection(broker, timeout=5).close()
+    except (OSError, UnicodeError) as error:
+        raise ValueError(f"--broker: expected a broker that listens, got '{broker}' "
+                         f"({getattr(error, 'strerror', None) or error})") from None
+
+
+def _begin(point: _core.Scenario, out: Path, replace: bool, traces: Traces) -> sweeps.Plan:
+    """Makes a folder that of an unfinished sweep, whose scenario names a recording there."""
+    recording = out / RECORDING
+    if not replace and (recording.exists() or (out / manifest.NAME).exists() or any(out.glob(folders.POINTS))):
+        raise folders.OtherResults(errno.EEXIST, "has results already", str(out))
+    is_new = not recording.exists()
+    recording.touch()
+    try:
+        if not is_new:
+            recording.write_bytes(b"")
+        point.set("serve.recording", json.dumps(str(recording.absolute()), ensure_ascii=False), "--out")
+        plan = sweeps.make_plan(point, out, traces=traces)
+        folders.remove_points(out, {})
+        sweeps.begin(plan, replace)
+    except BaseException:
+        if is_new:
+            recording.unlink()
+        raise
+    Path(plan.tasks[0].folder).mkdir(exist_ok=True)
+    return plan
+
+
+def _open_ports(described: Sequence[Mapping[str, str]], named: Mapping[str, Sequence[socket.socket]], wishes: Wishes,
+                stack: contextlib.ExitStack) -> list[tuple[serve_files.Port, socket.socket]]:
+    """Gives each port of the scenario a listener: the next that the command line names, or else a free one.
+
+    If it names none at all, the first of each protocol is the usual one.
+    """
+    opened: list[tuple[serve_files.Port, socket.socket]] = []
+    for protocol, listeners in named.items():
+        ports = [port for port in described if port["protocol"] == protocol]
+        if len(listeners) > len(ports):
+            raise ValueError(f"--{protocol}: expected no more ports than the {len(ports)} of serve.{protocol}, "
+                             f"got {len(listeners)}")
+        for number, (port, listener) in enumerate(itertools.zip_longest(ports, listeners)):
+            if not listener:
+                usual = USUAL_PORTS.get(protocol + "s" * (port["tls"] == "true"), USUAL_PORTS[protocol])
+                is_usual = number == 0 and not (wishes.mqtt or wishes.fabric)
+                address = Address(listeners[0].getsockname()[0] if listeners else LOOPBACK, usual if is_usual else 0)
+                listener = stack.enter_context(_listen(f"--{protocol}", address))
+            opened.append(({**port, "address": str(Address(*listener.getsockname()[:2]))}, listener))
+    return opened
+
+
+def _announce(ports: Sequence[serve_files.Port], broker: Address | None, out: Path) -> None:
+    """Prints the line that scripts wait for."""
+    parts = [f"simulated clients to the broker at {broker}"] if broker else []
+    for protocol, own in itertools.groupby(ports, lambda port: port["protocol"]):
+        first, *others = own
+        more = f", and {len(others)} more" if others else ""
+        parts.append(f"{protocol} at {first['address']}{' with TLS' * (first['tls'] == 'true')} "
+                     f"({first['node']} to {first['server']}{more})")
+    print(f"serving {', '.join(parts)}", flush=True)
+    files = f"ports, certificates and profiles: {out / serve_files.FOLDER}/\n" if ports else ""
+    print(f"{files}Ctrl-C ends the run and writes its results", file=sys.stderr, flush=True)
+
+
+@contextlib.contextmanager
+def _stopped_by_signals(serving: Serving) -> Iterator[None]:
+    def stop(*_: object) -> None:
+        if serving.is_stopping:  # the run does not get that far
+            raise KeyboardInterrupt
+        serving.is_stopping = True
+
+    with contextlib.ExitStack() as stack:
+        for number in SIGNALS:
+            if number != signal.SIGHUP or signal.getsignal(number) != signal.SIG_IGN:  # but for nohup(1)
+                stack.callback(signal.signal, number, signal.signal(number, stop))
+        yield
+
+
+class Status:
+    """Shows faults as they happen, and in a terminal a line with the time, the connections and the lag."""
+
+    def __init__(self, run: _core.Run, serving: Serving, sockets: Sockets):
+        self._run = run
+        self._serving = serving
+        self._sockets = sockets
+        self._is_terminal = sys.stderr.isatty()
+        self._shown = 0
+        self._troubles = {""}  # that were shown
+        self._next = self._lag = 0.0
+        run.listen("EventLog.Added", ["*"], self._tell)
+
+    def show(self, lag: float) -> None:
+        """Writes the line anew each second. @param lag [s] the highest since the last call"""
+        self._lag = max(self._lag, lag)
+        if (trouble := self._serving.trouble) not in self._troubles:
+            self._troubles.add(trouble)
+            self._write(f"{self._time()}  warning: {trouble}\n")
+        if self._is_terminal and time.monotonic() >= self._next:
+            self._write(f"{self._time()}  connections: {len(self._sockets)}  lag: {human(self._lag, 's')}")
+            self._next, self._lag = time.monotonic() + 1, 0.0
+
+    def close(self) -> None:
+        """Removes the line."""
+        self._shown = MOST_SHOWN
+        self._write("")
+
+    def _tell(self, node: str, values: Sequence[str]) -> None:
+        event, detail = values
+        if event in SHOWN and (self._shown < MOST_SHOWN or node == "run"):
+            self._shown += 1
+            text = "".join(letter if letter.isprintable() else " " for letter in clipped(detail))
+            rest = "; further events are in events.csv only" * (self._shown == MOST_SHOWN)
+            self._write(f"{self._time()}  {node} {event}{text and ': '}{text}{rest}\n")
+
+    def _time(self) -> str:
+        return f"{self._run.now() - self._serving.opened:7.1f} s"
+
+    def _write(self, text: str) -> None:
+        with contextlib.suppress(OSError):  # a terminal that has gone
+            print("\r\x1b[K" * self._is_terminal + text, end="", file=sys.stderr, flush=True)

@@ -1,0 +1,51 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The types of the result tables' columns: text is text, also where it looks like a number or like nothing."""
+
+from __future__ import annotations
+
+import os
+import re
+from typing import IO, Iterable, Mapping
+
+import pandas as pd
+
+from .._base import described, interrupts
+
+# What people name or say, in the sections' tables and in summary.csv. In the other columns are numbers, or words
+# that only we write.
+TEXTS = (*described.TEXTS, "quantity", "unit")
+
+ODD = re.compile(r"[-+]?0\d.*|.*\.\d*0|\+.*|.*[eE].*")  # what a number is not written like: 007, 1.50
+
+
+def texts_of(points: Iterable[Mapping[str, str]]) -> tuple[str, ...]:
+    """The columns that are text in a sweep's merged tables: TEXTS, and swept keys whose values only look like numbers.
+
+    @param points swept key to value, of each
+    """
+    odd = {key for values in points for key, value in values.items() if ODD.fullmatch(value)}
+    return TEXTS + (tuple(sorted(odd & _text_keys())) if odd else ())
+
+
+def _text_keys() -> set[str]:
+    """The keys of scenarios that are text, if the simulator is here to tell."""
+    try:
+        from .. import _core
+    except ImportError:
+        return set()
+    return {entry["key"] for entry in _core.schema() if entry["type"] == "text"}
+
+
+@interrupts.undisguised()
+def read(table: str | os.PathLike[str] | IO[str] | IO[bytes], texts: Iterable[str] = TEXTS,
+         most: int | None = None) -> pd.DataFrame:
+    """The rows of a CSV file, in which only an empty cell is missing. Numbers are exactly those that were written.
+
+    @param texts columns that are text @param most rows that are read, if not all
+    """
+    rows = pd.read_csv(table, dtype=dict.fromkeys(texts, str), keep_default_na=False, na_values=[""],
+                       float_precision="round_trip", low_memory=False, nrows=most)
+    nothing = [name for name in texts if len(rows) and name in rows and rows[name].isna().all()]  # it has no type
+    return rows.astype(dict.fromkeys(nothing, float)) if nothing else rows

@@ -1,0 +1,176 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The folder that results go to: what they are of, and what goes when others take their place.
+
+Results of another scenario are replaced only if that was asked for. Files of others stay as they are.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import errno
+import json
+import shutil
+from pathlib import Path
+from typing import Any, Mapping, Sequence
+
+import yaml
+
+from .._base.points import yaml_text
+from .._base.traces import Traces
+from . import manifest, relocation, stored
+from .inputs import RECORDING, Inputs
+from .mentions import json_text
+from .stored import Difference, Pairs
+
+POINTS = "[0-9][0-9][0-9][0-9]*"  # folders of a sweep's points
+LONGEST = 60  # characters of a value in a message
+
+
+class OtherResults(FileExistsError):
+    """A folder has results of another scenario."""
+
+
+def check_same(folder: Path, scenario_yaml: str, run: int | None = None, inputs: Inputs | None = None) -> Pairs:
+    """Refuses a folder with finished results that are not of this scenario.
+
+    @param scenario_yaml resolved @param run number of a single run, none for a sweep @param inputs its files
+    @return what the results have otherwise because its default has changed since, there and here
+    @throws OtherResults
+    """
+    inputs = inputs or Inputs(scenario_yaml)
+    if inputs.would_replace_recording(folder):
+        raise OtherResults(errno.EEXIST, f"has another {RECORDING}", str(folder))
+    facts = _facts_of(folder)
+    if facts is None:
+        return {}
+    if facts.get("run") != run:
+        found = Difference({"run": (facts.get("run"), run)})
+    else:
+        found = _compare(folder, facts, scenario_yaml, inputs)
+    if found.said:
+        key = next(iter(found.said))
+        more = ", and more" if len(found.said) > 1 else ""
+        raise OtherResults(errno.EEXIST, "has the results of another scenario "
+                           f"({describe({key: found.said[key]})}{more})", str(folder))
+    return found.defaults
+
+
+def _compare(folder: Path, facts: Mapping[str, Any], scenario_yaml: str, inputs: Inputs) -> Difference:
+    """Compares the scenario of a manifest with a resolved one. @param folder of the result"""
+    scenario = dict(facts["scenario"])
+    if list(scenario.get("sweep") or ()) == ["repetitions"] and "\nsweep:" not in scenario_yaml:
+        del scenario["sweep"]  # without axes, further repetitions are added to those that are there
+    there = relocation.resolve(json_text(scenario), folder, inputs.of(scenario_yaml), facts.get("origins", {}))
+    return stored.compare(json.loads(there), facts.get("written"), scenario_yaml)
+
+
+def has_run(folder: Path, scenario_yaml: str, inputs: Inputs, run: int, traces: Traces, changed: Pairs,
+            objects: Sequence[str] = ("",), modules: Sequence[str] = (), is_cut: bool = False) -> bool:
+    """Whether a folder of a sweep holds a run of this scenario, whole, whatever build of the program made it.
+
+    @param scenario_yaml resolved @param traces that it is to have
+    @param changed defaults that may be others than today, there and here
+    @param objects digests that the objects of a script may have @param modules folders in which these are looked for
+    @param is_cut as `manifest.run_digest` has it
+    """
+    with contextlib.suppress(manifest.ResultError):
+        facts = manifest.load(folder)
+        if ("partitions" in facts) != is_cut or facts.get("objectsDigest", "") not in objects:
+            return False
+        if (facts["run"] == run and traces.are_among(facts["traces"])
+                and relocation.has_same_contents(facts, inputs.of(scenario_yaml), modules)):
+            found = _compare(folder.parents[1], {**facts, "origins": {}}, scenario_yaml, inputs)
+            manifest.check(folder, facts, traces)
+            return not found.said and found.defaults.keys() <= changed.keys()
+    return False
+
+
+def with_older_defaults(folder: Path, scenario: Any) -> tuple[Any, Pairs]:
+    """The scenario with which a sweep goes on as it began, whatever defaults have changed since.
+
+    @param scenario compiled, as `iotledger._core.Scenario`
+    @return that, and what it has otherwise, there and here
+    """
+    with contextlib.suppress(OtherResults):
+        inputs = Inputs(scenario.to_yaml())
+        changed = check_same(folder, inputs.scenario_yaml, inputs=inputs)
+        text = (folder / "scenario.yaml").read_text(encoding="utf-8") if changed else ""
+        text = relocation.resolve(text, folder, inputs.of(inputs.scenario_yaml), {})
+        if text and stored.read_today(text) is not None:
+            older = type(scenario).parse(text, str(folder / "scenario.yaml"))
+            older.set(stored.FORMAT, scenario.get(stored.FORMAT))
+            return older, changed
+    return scenario, {}
+
+
+def describe(changed: Pairs) -> str:
+    """Keys whose defaults have changed, for a message."""
+    return ", ".join(f"{key}: {_text(there)} there, {_text(here)} here" for key, (there, here) in changed.items())
+
+
+def _facts_of(folder: Path) -> dict[str, Any] | None:
+    """The scenario that the results in a folder were made from, as a manifest has it; none if nothing is
+    finished."""
+    with contextlib.suppress(manifest.ResultError):
+        return manifest.load(folder)
+    runs = []  # of a sweep that was interrupted
+    for path in sorted(folder.glob(f"{POINTS}/run*/{manifest.NAME}")):
+        with contextlib.suppress(manifest.ResultError):
+            runs.append(manifest.load(path.parent))
+    origins = {name: origin for run in runs for name, origin in run.get("origins", {}).items()}
+    return {"scenario": _scenario_in(folder), "written": runs[0].get("written"), "origins": origins} if runs else None
+
+
+def _scenario_in(folder: Path) -> dict[str, Any]:
+    """The resolved scenario that stands in a sweep's folder."""
+    try:
+        scenario = yaml.safe_load((folder / "scenario.yaml").read_text(encoding="utf-8"))
+    except (OSError, ValueError, yaml.YAMLError):
+        return {}
+    return json.loads(json.dumps(scenario)) if isinstance(scenario, dict) else {}
+
+
+def _text(value: Any) -> str:
+    if value is None:
+        return "not set"
+    text = yaml_text(value)
+    if len(text) <= LONGEST:
+        return text
+    return f"…{text[-LONGEST:]}" if text.startswith("/") else f"{text[:LONGEST]}…"  # paths differ at their ends
+
+
+def remove_listed(folder: Path, keep: str = "") -> None:
+    """Removes the files that a folder's manifest lists, and the manifest first: it is no result then.
+
+    @param keep name of one that stays
+    """
+    with contextlib.suppress(manifest.ResultError):
+        names = [name for name in manifest.load(folder)["files"] if name != keep]
+        (folder / manifest.NAME).unlink()
+        for name in names:
+            (folder / name).unlink(missing_ok=True)
+        for place in sorted({(folder / name).parent for name in names} - {folder}, reverse=True):
+            _remove_empty(place)
+
+
+def remove_points(folder: Path, planned: Mapping[str, int]) -> None:
+    """Removes the runs of a sweep that are not planned. @param planned runs of points, by their folders"""
+    scenarios = list(folder.glob(f"{POINTS}/scenario.yaml"))
+    if scenarios and not planned:
+        (folder / "scenario.yaml").unlink(missing_ok=True)  # that of the whole sweep
+    for scenario in scenarios:
+        point = scenario.parent
+        for run in point.glob("run*"):
+            number = run.name.removeprefix("run")
+            if number.isdecimal() and int(number) > planned.get(point.name, 0):
+                shutil.rmtree(run)
+        if point.name not in planned:
+            scenario.unlink()
+            _remove_empty(point)
+
+
+def _remove_empty(folder: Path) -> None:
+    with contextlib.suppress(OSError):  # somebody else has files in it
+        folder.rmdir()

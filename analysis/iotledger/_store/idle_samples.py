@@ -1,0 +1,61 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Statistics over the samples of resources.csv, in which a long run has one row for many idle samples."""
+
+from __future__ import annotations
+
+import math
+from typing import Any, Iterator
+
+import numpy as np
+import pandas as pd
+from numpy.typing import NDArray
+
+from .._base.quantities import half_width
+
+SAMPLES = "number of samples"  # the column that says how many a row stands for
+SEPARATE = 3600  # the first samples of a node have a row each: ResourceRecorder::SEPARATE_SAMPLES
+
+
+def count(rows: pd.DataFrame) -> pd.Series[int]:
+    """How many samples each row of resources.csv stands for. @param rows with `begin_s`"""
+    lengths = (rows["time_s"] - rows["begin_s"]).astype(float)
+    nodes = [rows[column] for column in ("point", "run", "node", "role")]
+    is_separate = lengths.groupby(nodes, sort=False).cumcount() < SEPARATE
+    interval = lengths.where(is_separate).groupby(nodes, sort=False).transform("median")  # a wait may split a sample
+    samples = (lengths / interval).round().mask(is_separate, 1)
+    return samples.clip(lower=1).astype("int64")
+
+
+class Repeated:
+    """Values that each count several times. The statistics are those of the values written out."""
+
+    def __init__(self, values: NDArray[Any], times: NDArray[Any], runs: NDArray[Any]):
+        """@param times how often each value counts @param runs the repetition of each"""
+        self._values, self._times, self._runs = values, times, runs
+
+    def by_run(self) -> Iterator[tuple[int, Repeated]]:
+        """The same of each repetition by itself."""
+        for run in np.unique(self._runs):
+            own = self._runs == run
+            yield int(run), Repeated(self._values[own], self._times[own], self._runs[own])
+
+    def describe(self, _kept: NDArray[Any]) -> dict[str, float]:
+        """All of `quantities.COLUMNS`. Only repetitions give an interval."""
+        total, mean = int(self._times.sum()), self._mean()
+        squares = math.fsum((np.square(self._values - mean) * self._times).tolist())
+        order = np.argsort(self._values, kind="stable")
+        ordered, ends = self._values[order], np.cumsum(self._times[order])
+
+        def percentile(share: float) -> float:
+            place = share * (total - 1)
+            low, high = ordered[np.searchsorted(ends, [math.floor(place), math.ceil(place)], "right")]
+            return float(low + (high - low) * (place - math.floor(place)))
+
+        return {"count": total, "mean": mean, "stddev": math.sqrt(squares / (total - 1)) if total > 1 else math.nan,
+                "min": float(ordered[0]), **{f"p{share}": percentile(share / 100) for share in (50, 95, 99)},
+                "max": float(ordered[-1]), "ci95": half_width([own._mean() for _, own in self.by_run()])}
+
+    def _mean(self) -> float:
+        return math.fsum((self._values * self._times).tolist()) / int(self._times.sum())

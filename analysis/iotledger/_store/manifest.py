@@ -1,0 +1,353 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""manifest.json: what a run was made from and what it cost the machine.
+
+It is written last, when the files it lists are on disk, so a folder without it is no result, and
+neither is one whose files are not as it lists them. Its digest says which input and which program
+made it, so that a re-run can tell a finished run from one that has to be made again. It is the only
+result file that holds facts of the machine or of the wall clock.
+"""
+
+from __future__ import annotations
+
+import errno
+import hashlib
+import json
+import os
+import platform
+import re
+import resource
+import time
+from functools import lru_cache
+from pathlib import Path, PurePath
+from typing import Any, Iterable, Mapping, Sequence
+
+from .._base.places import PROFILES, VERSION
+from .._base.points import yaml_value
+from .._base.traces import Traces
+from . import modules
+
+NAME = "manifest.json"
+FORMAT = 1  # of a manifest; a higher one says that it is not to be read as here
+# What results had in format 0, whose manifests name neither the format nor the files.
+FIRST_FILES = ("scenario.yaml", "operations.csv", "transactions.csv", "blocks.csv", "resources.csv", "events.csv",
+               "caliper.csv", "messages.csv", "summary.csv", "report.html", "latency.png", "parts.png",
+               "netanim.xml", "pcap/*.pcap", "blocks/*/block_*.pb")
+OWN_PROFILES = "IOT_LEDGER_PROFILES"  # in the environment: a folder whose profiles are found by name
+LEDGER_LIBRARY = "libns3-iot-ledger-fabric.so"
+
+
+class ResultError(ValueError):
+    """A results folder that cannot be used; one line that names the file."""
+
+
+def file_digest(path: str | Path) -> str:
+    """Hexadecimal SHA-256 of a file."""
+    with open(path, "rb") as file:
+        return hashlib.file_digest(file, "sha256").hexdigest()
+
+
+@lru_cache(maxsize=None)
+def program_digest(has_ledger: bool) -> str:
+    """SHA-256 over the compiled parts of the program that decide the outcome of a run.
+
+    @param has_ledger whether the run has one: otherwise the library of ledgers does not count
+    """
+    try:
+        from .. import _core
+    except ImportError:
+        return "none"
+    binary = getattr(_core, "__file__", None)
+    if not binary:
+        return str(getattr(_core, "__version__", "none"))
+    digest = hashlib.sha256()
+    for path in (Path(binary).resolve(), *_libraries(has_ledger)):
+        digest.update(file_digest(path).encode())
+    return digest.hexdigest()
+
+
+def _libraries(has_ledger: bool) -> list[Path]:
+    """Our own shared libraries: what this process has loaded, and that of ledgers beside it."""
+    try:
+        maps = Path("/proc/self/maps").read_text(encoding="utf-8")
+    except OSError:
+        return []
+    files = {Path(line.split(maxsplit=5)[-1]) for line in maps.splitlines() if "iot-ledger" in line}
+    own = {file for file in files if "iot-ledger" in file.name and file.name != LEDGER_LIBRARY}
+    beside = {file.with_name(LEDGER_LIBRARY) for file in own if has_ledger}
+    return sorted(file for file in own | beside if file.is_file())
+
+
+def _has_ledger(scenario_yaml: str) -> bool:
+    return re.search("^fabric:", scenario_yaml, re.MULTILINE) is not None
+
+
+def versions(scenario_yaml: str) -> dict[str, str]:
+    """Versions of the program, as far as a resolved scenario needs it, and of what it stands on."""
+    found = {"iot-ledger": VERSION, "python": platform.python_version(), "program": program_digest(_has_ledger(scenario_yaml))}
+    try:
+        from .. import _core
+    except ImportError:
+        return found
+    if hasattr(_core, "versions"):
+        found.update(_core.versions())
+    return found
+
+
+def run_digest(scenario_yaml: str, run: int, objects: str = "", is_cut: bool = False) -> str:
+    """What identifies one run: its resolved scenario (with the seed), its number, the program.
+
+    @param objects digest of the objects of a script that the scenario names, if it names any
+    @param is_cut whether it is simulated in partitions, on however many cores
+    """
+    text = json.dumps([scenario_yaml, run, program_digest(_has_ledger(scenario_yaml)),
+                       *filter(None, [objects, is_cut])])
+    return hashlib.sha256(text.encode()).hexdigest()
+
+
+def clocks() -> tuple[float, float]:
+    """The wall clock, and the CPU time of this process [s]."""
+    return time.monotonic(), time.process_time()
+
+
+def peak_rss_bytes() -> int:
+    """The most memory this process had resident [B].
+
+    Linux lets getrusage's figure be inherited from the process that started this one, hence VmHWM.
+    """
+    try:
+        for line in Path("/proc/self/status").read_text().splitlines():
+            if line.startswith("VmHWM:"):
+                return int(line.split()[1]) * 1024
+    except OSError:
+        pass
+    return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss * 1024
+
+
+def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: tuple[float, float],
+           digest: str, traces: Mapping[str, Any] | None = None,
+           warnings: Iterable[str] = (), written: Iterable[str] | None = None,
+           origins: Mapping[str, str] | None = None, folder: Path = Path()) -> dict[str, Any]:
+    """The manifest of one run, made in the process that ran it.
+
+    @param statistics what `_core.run` returned: events, simulated_seconds, profile_digests, warnings;
+           with code of the user's also code_digests and objects_digest; of a run that is cut, partitions
+    @param began what `clocks` said when the run began
+    @param traces what was written beside the rows, as `Traces.arguments` has it
+    @param warnings what reading the scenario gave, which its resolved text no longer tells
+    @param written keys of the scenario that somebody wrote: others have their values by default
+    @param origins as `Inputs.origins` has them @param folder from which the scenario names its files
+    """
+    scenario = yaml_value(scenario_yaml) or {}
+    recording = _recording_in(scenario)
+    # A link profile of the user's is called by its path; two may have the same file name.
+    profiles = {f"links/{digest[:12]}/{os.path.basename(name)}" if origins and os.path.isabs(name) else name: digest
+                for name, digest in statistics.get("profile_digests", {}).items()}
+    own = [name for name, digest in profiles.items() if origins and _profile_digest(name) != digest]
+    wall_seconds, cpu_seconds = (now - then for now, then in zip(clocks(), began))
+    partitions = statistics.get("partitions", [])
+    return {
+        "digest": digest,
+        "run": run,
+        "seed": scenario.get("seed", 1),
+        "scenario": scenario,
+        "versions": versions(scenario_yaml),
+        "profileDigests": {**profiles, **({recording: file_digest(folder / recording)} if recording else {})},
+        **({"origins": dict(origins), "copiedProfiles": own} if origins else {}),
+        **({"codeDigests": statistics["code_digests"], "objectsDigest": statistics.get("objects_digest", "")}
+           if "code_digests" in statistics else {}),
+        "wallSeconds": wall_seconds,
+        "cpuSeconds": cpu_seconds + sum(own["cpuSeconds"] for own in partitions),
+        "peakRssBytes": peak_rss_bytes() + sum(own["peakRssBytes"] for own in partitions),
+        **({"partitions": partitions} if partitions else {}),
+        "traces": dict(traces or {}),
+        "warnings": [*warnings, *statistics.get("warnings", ())],
+        **({} if written is None else {"written": sorted(written)}),
+        "eventsExecuted": statistics.get("events", 0),
+        "simulatedSeconds": statistics.get("simulated_seconds", 0.0),
+        "host": {"name": platform.node(), "machine": platform.machine(),
+                 "system": f"{platform.system()} {platform.release()}"},  # platform() would start a program
+    }
+
+
+def _recording_in(scenario: Mapping[str, Any]) -> str | None:
+    return (scenario.get("serve") or {}).get("recording")
+
+
+def of_sweep(scenario_yaml: str, points: Sequence[Any], repetitions: int,
+             runs: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
+    """The merged manifest of a finished sweep, from its runs' manifests in order.
+
+    @throws ResultError if they were made with different versions of a module of the user's
+    """
+    scenario = yaml_value(scenario_yaml) or {}
+    profiles: dict[str, str] = {}
+    code: dict[tuple[frozenset[str], str], str] = {}  # by the folders of a run's named modules, and name
+    origins = {name: origin for run in runs for name, origin in run.get("origins", {}).items()}
+    for run in runs:
+        roots = frozenset(os.path.dirname(name) for name in run.get("origins", ()) if ".py:" in name)
+        for path, digest in run.get("codeDigests", {}).items():
+            if code.setdefault((roots, path), digest) != digest:
+                raise ResultError(f"{path}: expected the same code in all runs, but it was changed between them; "
+                                  "running the scenario again makes the older ones anew")
+        profiles.update((name.removeprefix("../"), digest) for name, digest in run["profileDigests"].items())
+    return {
+        "seed": scenario.get("seed", 1),
+        "scenario": scenario,
+        "versions": runs[0]["versions"] if runs else versions(scenario_yaml),
+        "profileDigests": profiles,
+        **({"codeDigests": {path: digest for (_, path), digest in code.items()}} if code else {}),
+        **({"origins": origins} if origins else {}),
+        "warnings": list(dict.fromkeys(line for run in runs for line in run.get("warnings", ()))),
+        **({"written": runs[0]["written"]} if runs and "written" in runs[0] else {}),
+        "wallSeconds": sum(run["wallSeconds"] for run in runs),
+        "cpuSeconds": sum(run.get("cpuSeconds", 0.0) for run in runs),
+        "peakRssBytes": max((run["peakRssBytes"] for run in runs), default=0),
+        "eventsExecuted": sum(run["eventsExecuted"] for run in runs),
+        "simulatedSeconds": sum(run["simulatedSeconds"] for run in runs),
+        "repetitions": repetitions,
+        "points": [{"point": point.number, "folder": point.folder, "values": dict(point.values)}
+                   for point in points],
+        "runs": [{key: run[key] for key in ("run", "digest", "wallSeconds", "peakRssBytes",
+                                            "eventsExecuted", "simulatedSeconds")}
+                 for run in runs],
+    }
+
+
+def files_in(folder: str | Path) -> list[str]:
+    """Names of all files below a folder, relative to it."""
+    return [path.relative_to(folder).as_posix() for path in Path(folder).rglob("*")
+            if path.is_file()]
+
+
+def write(folder: str | Path, facts: Mapping[str, Any], names: Iterable[str]) -> None:
+    """Writes a manifest, whole or not at all, when the files it lists are on disk.
+
+    @param names of the result's files, relative to the folder
+    """
+    folder = Path(folder)
+    files = {name: _secure(folder / name) for name in names}
+    for place in {place for name in files for place in PurePath(name).parents}:
+        _sync(folder / place)
+    target = folder / NAME
+    temporary = target.with_suffix(".json.part")
+    with open(temporary, "w", encoding="utf-8", errors="backslashreplace") as file:  # as JSON escapes
+        json.dump({**facts, "format": FORMAT, "files": files}, file, indent=2, sort_keys=True,
+                  ensure_ascii=False)
+        file.write("\n")
+        file.flush()
+        os.fsync(file.fileno())
+    os.replace(temporary, target)
+
+
+def _secure(path: Path) -> dict[str, Any]:
+    """Has a file on disk. @return what the manifest says of it"""
+    with open(path, "rb") as file:
+        digest = hashlib.file_digest(file, "sha256").hexdigest()
+        os.fsync(file.fileno())
+        return {"bytes": file.tell(), "sha256": digest}
+
+
+def _sync(folder: Path) -> None:
+    """Has the names in a folder on disk, where the file system can do that."""
+    handle = os.open(folder, os.O_RDONLY)
+    try:
+        os.fsync(handle)
+    except OSError as error:
+        if error.errno != errno.EINVAL:  # fsync(2): not for such a file, as on some network drives
+            raise
+    finally:
+        os.close(handle)
+
+
+def load(folder: str | Path) -> dict[str, Any]:
+    """The manifest in a folder. @throws ResultError if there is none that this version can read"""
+    path = Path(folder) / NAME
+    again = "running the scenario again makes the results anew"
+    try:
+        facts = json.loads(path.read_bytes())
+    except (FileNotFoundError, NotADirectoryError):
+        raise ResultError(f"{folder}: expected a folder of finished results, found no "
+                          f"{NAME}") from None
+    except (OSError, ValueError, RecursionError) as error:
+        reason = getattr(error, "strerror", None) or "no JSON"
+        raise ResultError(f"{path}: expected a manifest, got {reason}; {again}") from None
+    if isinstance(facts, dict) and "format" not in facts and {"digest", "points"} & facts.keys():
+        facts.update(format=0, files=_first_files(Path(folder)))
+    if (not isinstance(facts, dict) or facts.get("format") not in range(FORMAT + 1)
+            or not isinstance(facts.get("files"), dict) or not isinstance(facts.get("scenario"), dict)
+            or any(name.startswith("/") or ".." in PurePath(name).parts for name in facts["files"])):
+        raise ResultError(f"{path}: expected a manifest as this version or an earlier one writes it; {again}")
+    return facts
+
+
+def _first_files(folder: Path) -> dict[str, Any]:
+    """The files of a result of format 0, as later manifests list them but for their digests."""
+    return {path.relative_to(folder).as_posix(): {"bytes": path.stat().st_size}
+            for name in FIRST_FILES for path in folder.glob(name)}
+
+
+def check(folder: str | Path, facts: Mapping[str, Any], traces: Traces = Traces(),
+          contents: bool = True) -> None:
+    """Compares a result's files with what its manifest says of them.
+
+    @param traces of a run, what is to be there beside the tables
+    @param contents whether they are read, too; their sizes alone are a matter of microseconds
+    @throws ResultError that names the first file that is not as it was written
+    """
+    for name, written in facts["files"].items():
+        if traces.include(name):
+            check_file(Path(folder) / name, written, contents)
+
+
+def check_file(path: Path, written: Mapping[str, Any], contents: bool = True) -> None:
+    """Does the same for one file. @param written what the manifest says of it"""
+    try:
+        size = path.stat().st_size
+        if size != written["bytes"]:
+            found = f"{size:,}"
+        elif contents and "sha256" in written and file_digest(path) != written["sha256"]:
+            found = "others"
+        else:
+            return
+    except OSError as error:
+        found = f"none ({error.strerror})"
+    raise ResultError(f"{path}: expected the {written['bytes']:,} bytes that were written, got "
+                      f"{found}; running the scenario again makes the file anew")
+
+
+def is_finished(folder: str | Path, digest: str, traces: Traces = Traces(),
+                contents: bool = True, folders: Sequence[str] = ()) -> bool:
+    """Whether a folder holds the run that @p digest names, whole and made with today's profiles and code.
+
+    @param traces, contents as `check` has them @param folders as `has_code` has them
+    """
+    try:
+        facts = load(folder)
+        if (facts.get("digest") != digest or not traces.are_among(facts["traces"])
+                or not _has_profiles(facts, Path(folder).parent) or not has_code(facts.get("codeDigests", {}), folders)):
+            return False
+        check(folder, facts, traces, contents)
+    except ResultError:
+        return False
+    return True
+
+
+def has_code(digests: Mapping[str, str], folders: Sequence[str]) -> bool:
+    """Whether modules are as a run read them. @param digests its codeDigests @param folders to look for them in"""
+    return all((path := modules.find(name, folders or ["/"])) and file_digest(path) == digest
+               for name, digest in digests.items())
+
+
+def _has_profiles(facts: Mapping[str, Any], point: Path) -> bool:
+    """Whether the shipped profiles and the recording are as a run had them. Its digest covers copies of profiles."""
+    recording = _recording_in(facts["scenario"])
+    return all(_profile_digest(str(point.absolute() / name) if name == recording else name) == digest
+               for name, digest in facts["profileDigests"].items() if name not in facts.get("copiedProfiles", ()))
+
+
+def _profile_digest(name: str) -> str | None:
+    """SHA-256 of the shipped profile or the file that a name or path stands for, None if there is none."""
+    path = shipped if (shipped := PROFILES / f"{name}.yaml").is_file() else Path(name)
+    return file_digest(path) if path.is_file() else None

@@ -1,0 +1,126 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Whether stored results are of a scenario, also if an earlier release made them.
+
+Two scenarios are the same if they say the same today: a key that did not exist then has its default, a
+renamed one its new name. A value that nobody wrote does not tell scenarios apart either, though its
+default has changed since.
+"""
+
+from __future__ import annotations
+
+import json
+from dataclasses import dataclass, field
+from functools import lru_cache
+from typing import Any, Collection, Iterator, Mapping
+
+from .._base.points import yaml_text, yaml_value
+
+FORMAT = "results.format"  # of the merged tables: it changes no run
+RULES = "platform.gateways.topics"  # earlier releases left them out of a sweep's scenario; its runs have them
+Pairs = dict[str, tuple[Any, Any]]  # what a key is there and here
+
+
+@dataclass(frozen=True)
+class Difference:
+    """What stored results have otherwise than a scenario, by dotted key."""
+
+    said: Pairs = field(default_factory=dict)  # by somebody: these are results of another scenario
+    defaults: Pairs = field(default_factory=dict)  # only the default is another one today
+
+
+def compare(there: Mapping[str, Any], written: Collection[str] | None, here: str) -> Difference:
+    """Compares a stored scenario with one of today.
+
+    @param there resolved, as it was stored
+    @param written keys that were written then, none if nobody noted them
+    @param here resolved
+    """
+    new = settings_in(here)
+    if _differing(flat(there), new) == []:
+        return Difference()
+    old = read_today(yaml_text(there))
+    if old is None:  # it cannot be read any more: what it has in common with today's must do
+        common = {key: value for key, value in flat(there) if key in new}
+        old = {**new, **common} if common else {}
+    if "sweep" in there and RULES in new:
+        old = {RULES: new[RULES], **old}
+    unsaid = read_today(yaml_text(_without_defaults(there, written))) or old
+    found = Difference()
+    for key in _differing(old.items(), new):
+        kind = found.defaults if key in new and unsaid.get(key) == new[key] else found.said
+        kind[key] = (old.get(key), new.get(key))
+    return found
+
+
+def _differing(there: Any, here: Mapping[str, Any]) -> list[str]:
+    there = dict(there)
+    return [key for key in {**there, **here} if key != FORMAT and there.get(key) != here.get(key)]
+
+
+@lru_cache(maxsize=64)
+def read_today(scenario_yaml: str) -> dict[str, Any] | None:
+    """The settings that today's program finds in a stored scenario, none if it refuses that."""
+    from .. import _core
+
+    try:
+        return settings_in(_core.Scenario.parse(scenario_yaml, "stored").to_yaml())
+    except _core.ScenarioError:
+        return None
+
+
+@lru_cache(maxsize=64)
+def settings_in(scenario_yaml: str) -> dict[str, Any]:
+    """The settings of a resolved scenario by dotted key, as a manifest's JSON has them."""
+    return dict(flat(json.loads(json.dumps(yaml_value(scenario_yaml) or {}))))
+
+
+def flat(tree: Mapping[str, Any], prefix: str = "") -> Iterator[tuple[str, Any]]:
+    """Dotted keys and values of a tree."""
+    for key, value in tree.items():
+        if isinstance(value, dict) and value:
+            yield from flat(value, f"{prefix}{key}.")
+        else:
+            yield f"{prefix}{key}", value
+
+
+def _without_defaults(tree: Any, written: Collection[str] | None, name: str = "") -> Any:
+    """A stored scenario without what nobody wrote. @param name dotted, of what @p tree is the value
+
+    Where nobody noted what was written, today's defaults stand in the place of those of then, so that no group of
+    nodes is without any key.
+    """
+    def is_said(key: str, value: Any) -> bool:
+        if isinstance(value, (dict, list)) and value:
+            return True
+        if written is None:
+            return value not in ([], {}) and yaml_text(value) not in _row(key)[0]
+        parts = key.split(".")
+        return any(".".join(parts[:length]) in written for length in range(1, len(parts) + 1))
+
+    if isinstance(tree, dict):
+        prefix = f"{name}." if name else ""
+        said = {key: _without_defaults(value, written, prefix + key) if prefix + key != "sweep" else value
+                for key, value in tree.items() if is_said(prefix + key, value)}
+        today = {} if written is not None else {
+            key: yaml_value(default) for key in tree.keys() - said.keys() if (default := _row(prefix + key)[1])}
+        return {**said, **today}
+    if isinstance(tree, list):
+        return [_without_defaults(item, written, name) for item in tree]
+    return tree
+
+
+def _row(key: str) -> tuple[Collection[str], str]:
+    """The defaults of a key in releases, and today's. @param key without places in lists"""
+    table = _table()
+    parts = key.split(".")
+    names = (key, *(".".join([*parts[:place], "*", *parts[place + 1:]]) for place in range(1, len(parts))))
+    return next((table[name] for name in names if name in table), ((), ""))
+
+
+@lru_cache(maxsize=1)
+def _table() -> dict[str, tuple[Collection[str], str]]:
+    from .. import _core
+
+    return {row["key"].replace("[]", ""): (row["released"], row.get("default", "")) for row in _core.schema()}

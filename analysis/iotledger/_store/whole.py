@@ -1,0 +1,152 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""What all rows of a table tell together, however many there are: they come piece by piece, and go again."""
+
+from __future__ import annotations
+
+import math
+from typing import Callable, Iterator
+
+import numpy as np
+import pandas as pd
+
+from .._base.quantities import Quantity, mean_of, percentiles, pooled_half_width
+from .measures import Kind
+
+FEWEST_STEPS, MOST_STEPS = 10, 60  # of a curve over time
+OFTEN = 4  # what ends in a step, in the mean, unless that makes too few steps
+SLOWEST = 10  # rows that are kept by themselves
+FEW = 1000  # values of a quantity, which are all kept
+
+
+class Moments:
+    """Count, mean, deviation, extremes and interval of values that come piece by piece."""
+
+    def __init__(self) -> None:
+        self._pieces: dict[int, list[tuple[int, float, float]]] = {}  # by repetition: count, sum, squares
+        self._extremes: dict[int, list[float]] = {}  # of the pieces, by repetition
+        self.count = 0
+        self._first: list[float] = []  # FEW at most
+        self._first_runs: list[int] = []  # that these are of
+
+    def add(self, values: np.ndarray, runs: np.ndarray) -> None:
+        """@param runs the repetition of each value"""
+        for run in np.unique(runs):
+            own = values[runs == run]
+            mean = mean_of(own.tolist())
+            self._pieces.setdefault(int(run), []).append(
+                (len(own), mean * len(own), math.fsum(np.square(own - mean).tolist())))
+            self._extremes.setdefault(int(run), []).extend((float(own.min()), float(own.max())))
+        self.count += len(values)
+        self._first_runs += runs[:FEW - len(self._first)].tolist()
+        self._first += values[:FEW - len(self._first)].tolist()
+
+    def by_run(self) -> Iterator[tuple[int, Moments]]:
+        """The same of each repetition by itself."""
+        for run, pieces in self._pieces.items():
+            own = Moments()
+            own._pieces, own._extremes = {run: pieces}, {run: self._extremes[run]}
+            own.count = sum(count for count, _, _ in pieces)
+            own._first = [value for value, of_run in zip(self._first, self._first_runs) if of_run == run]
+            yield run, own
+
+    def describe(self, kept: np.ndarray) -> dict[str, float]:
+        """All of `quantities.COLUMNS`. @param kept a random part of the values, which tells the percentiles of many"""
+        pieces = [piece for of_run in self._pieces.values() for piece in of_run]
+        mean = math.fsum(total for _, total, _ in pieces) / self.count
+        squares = math.fsum(about + count * (total / count - mean) ** 2 for count, total, about in pieces)
+        stddev = math.sqrt(squares / (self.count - 1)) if self.count > 1 else math.nan
+        runs = [(sum(count for count, _, _ in of_run), math.fsum(total for _, total, _ in of_run))
+                for of_run in self._pieces.values()]
+        some = kept if self.count > len(self._first) and len(kept) else self._first or [math.nan]
+        return {"count": self.count, "mean": mean, "stddev": stddev, "min": min(map(min, self._extremes.values())),
+                **percentiles(some), "max": max(map(max, self._extremes.values())),
+                "ci95": pooled_half_width(runs)}
+
+
+class Course:
+    """How many ended well and badly when, in steps as fine as any figure's."""
+
+    def __init__(self) -> None:
+        self._fine = -300  # decade of the steps [s]
+        self._counts = pd.DataFrame({"bad": [], "good": []}, dtype="int64")  # by step
+        self._least, self._greatest = math.inf, -math.inf
+
+    def add(self, times: pd.Series, is_good: pd.Series) -> None:
+        """@param times [s] @param is_good whether each ended well"""
+        if times.empty:
+            return
+        self._least, self._greatest = min(self._least, times.min()), max(self._greatest, times.max())
+        fine = _decade((self._greatest - self._least) / MOST_STEPS)
+        if len(self._counts):
+            self._counts.index //= 10 ** max(fine - self._fine, 0)
+        self._fine = max(fine, self._fine)
+        places = np.floor(times * 10.0**-self._fine if self._fine < 0 else times / 10.0**self._fine).astype("int64")
+        added = pd.DataFrame({"bad": ~is_good, "good": is_good}).groupby(places.to_numpy()).sum()
+        self._counts = pd.concat([self._counts, added]).groupby(level=0).sum()
+
+    def rates(self) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
+        """Where steps begin [s], the last one's end too, and how many a second ended well and badly in each."""
+        count = int(self._counts.to_numpy().sum())
+        if not count:
+            return np.array([]), np.array([]), np.array([])
+        steps = min(max(count // OFTEN, FEWEST_STEPS), MOST_STEPS)
+        width = step_width(self._greatest - self._least, steps)
+        places = self._counts.index // round(width / 10.0**self._fine)
+        own = self._counts.groupby(places).sum()
+        own = own.reindex(range(own.index[0], own.index[-1] + 1), fill_value=0)
+        begins = np.arange(own.index[0], own.index[-1] + 2) * width
+        return begins, own["good"].to_numpy() / width, own["bad"].to_numpy() / width
+
+
+def _decade(width: float) -> int:
+    return math.floor(math.log10(width)) if width > 0 else 0
+
+
+def step_width(span: float, steps: int) -> float:
+    """The shortest of …, 0.5, 1, 2, 5, 10, … [s] of which no more than some go into a span [s]."""
+    if span <= 0:
+        return 1.0
+    decade = 10.0 ** _decade(span / steps)
+    return next(decade * factor for factor in (1, 2, 5, 10, 20) if span <= steps * decade * factor)
+
+
+class Whole:
+    """What the rows of a table tell that each tell of something that ended.
+
+    `ends` says how many ended how, in columns `point`, `run`, those of the kind's words, `is_good`, `whom` (it hit, if
+    it ended badly) and `count`. `slowest` are the rows that took longest of those that ended well, `spans` when the
+    first began and the last ended [s], by point and run, and `course` how many ended when in one run.
+    """
+
+    def __init__(self, kind: Kind, of_course: Callable[[pd.DataFrame], pd.DataFrame]):
+        """@param of_course the rows of the run that `course` is of, their column `ended` counted from its load"""
+        self._kind, self._of_course = kind, of_course
+        self.course = Course()
+        self.ends = self.slowest = self.spans = pd.DataFrame()
+
+    def add(self, rows: pd.DataFrame) -> None:
+        """Takes further rows."""
+        kind = self._kind
+        told = rows.assign(is_good=kind.is_good(rows), ended=kind.ended(rows))
+        told["whom"] = told[kind.whom].where(~told["is_good"], "")
+        by = ["point", "run", *kind.words, "is_good", "whom"]
+        ends = told.groupby(by, sort=False).size().rename("count").reset_index()
+        self.ends = pd.concat([self.ends, ends]).groupby(by, sort=False)["count"].sum().reset_index()
+        good = told[told["is_good"]]
+        self.slowest = pd.concat([self.slowest, good.nlargest(SLOWEST, "latency_s")]).nlargest(SLOWEST, "latency_s")
+        groups = told.groupby(["point", "run"])
+        spans = pd.DataFrame({"begin": groups[kind.begin].min(), "end": groups["ended"].max()})
+        self.spans = pd.concat([self.spans, spans]).groupby(["point", "run"]).agg({"begin": "min", "end": "max"})
+        own = self._of_course(told[told["ended"].notna()])
+        self.course.add(own["ended"], own["is_good"])
+
+
+def measure(found: dict[tuple[int, str], Moments], quantities: Iterator[Quantity]) -> None:
+    """Adds the values of some rows to what is known of their quantities, by point and name."""
+    for point, name, _, values, rows in quantities:
+        known = values.notna().to_numpy()
+        if known.any():
+            found.setdefault((int(point), name), Moments()).add(
+                values.to_numpy(dtype=float)[known], rows["run"].to_numpy()[known])

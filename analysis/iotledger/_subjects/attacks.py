@@ -1,0 +1,59 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Attacks on a ledger and what came of them, from events.csv."""
+
+from __future__ import annotations
+
+from textwrap import shorten
+from typing import Iterator
+
+import pandas as pd
+
+from .._base.described import ATTACKS
+from .._base.text import print_table
+from .._figures.report_page import Section, Table, sentence
+from .._store.tables import Tables
+
+OUTCOMES = ("rejected", "refused", "forked", "failed", "token-stolen", "stream-ended")
+FAILED = r"(?s)^(?P<round>.*?) (?P<count>\d+) (?P<how>[A-Z_]+(?::.*)?)$"  # the detail of `failed`
+MOST_LETTERS = 100  # of a detail; events.csv has all
+TITLE = "attacks, and what peers and clients noticed, first of its kind"
+COLUMNS = ("time [s]", "node", "event", "detail", "times", "nodes")
+
+
+def rows_of(tables: Tables) -> list[list[str]]:
+    """A row of cells for each attack and each kind of outcome, in order of time; none without attacks.
+
+    Outcomes are of one kind if their details differ in numbers only.
+    """
+    told = tables.events[tables.events["event"].isin(ATTACKS + OUTCOMES)]
+    is_attack = told["event"].isin(ATTACKS)
+    if not is_attack.any():
+        return []
+    failed = told["detail"].str.extract(FAILED).where(told["event"] == "failed")  # of a round, told at its end
+    told = told.assign(times=failed["count"].fillna(1).astype(int),
+                       detail=(failed["round"] + ": " + failed["how"]).fillna(told["detail"]))
+    kind = told["detail"].str.replace(r"\d+", "#", regex=True)
+    rows = []
+    for (point, *_), group in told.groupby(["point", "event", kind, told["node"].where(is_attack, "")],
+                                           sort=False):
+        first = group.iloc[0]
+        rows.append([*tables.values[point], f"{first['time']:.1f}", first["node"],
+                     first["event"], shorten(first["detail"], MOST_LETTERS, placeholder=" …"),
+                     str(group["times"].sum()), "" if first["event"] == "failed" else str(group["node"].nunique())])
+    return rows
+
+
+def print_attacks(tables: Tables, _summary: pd.DataFrame) -> None:
+    """Prints the attacks and what came of them; nothing without one."""
+    if rows := rows_of(tables):
+        head = [*tables.names, *COLUMNS]
+        print_table(TITLE, head, rows, texts=head)
+
+
+def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
+    """The same in the report."""
+    if rows := rows_of(tables):
+        yield Section("Attacks", sentence(TITLE), tables=[
+            Table([*tables.names, *COLUMNS], rows, len(tables.keys) + 4)])

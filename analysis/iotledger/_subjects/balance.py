@@ -1,0 +1,116 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""balance.csv: what became of every MQTT message, once for each subscriber.
+
+The terminal, the report, summary.csv and `find` all take their losses from here. A message has *failed* if it has a
+cause: it was lost, or it is still in flight at the end and an outage blocks its way.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Iterator
+
+import pandas as pd
+
+from .._base.quantities import Quantity
+from .._base.text import percent, print_table
+from .._figures.report_page import Card, Section, Table, sentence
+from .._store.measures import IN_FLIGHT, OK, is_pending
+from .._store.tables import Tables
+
+LOST, NO_SUBSCRIBER = "lost", "no-subscriber"
+HEADS = {OK: "delivered", LOST: "lost", IN_FLIGHT: "in flight", NO_SUBSCRIBER: "no subscriber"}  # of the outcomes
+MANY = 0.01  # share of a group's messages in flight at the end, above which a sentence points them out
+TITLE = "message balance: what became of the MQTT messages of each group of publishers, once for each subscriber"
+NOTE = "The loss also counts messages that are in flight at the end because an outage blocks their way."
+
+
+def loss_of(rows: pd.DataFrame) -> float:
+    """The share of one group's messages that failed; NaN if none has arrived or failed.
+
+    Messages that nobody subscribes to count only if there are no others; the broker is their destination then.
+    """
+    wanted = rows[rows["subscriber"] != ""]
+    rows = wanted if len(wanted) else rows
+    arrived = rows.loc[rows["outcome"].isin((OK, NO_SUBSCRIBER)), "count"].sum()
+    failed = rows.loc[rows["cause"] != "", "count"].sum()
+    return float(failed / (arrived + failed)) if arrived + failed else math.nan
+
+
+def losses(tables: Tables) -> dict[str, float]:
+    """The loss of each group of publishers in a run, as `loss_of` has it."""
+    return {str(group): loss_of(rows) for group, rows in tables.balance.groupby("group")}
+
+
+def failures(tables: Tables) -> Iterator[tuple[int, int, str, str, list[str]]]:
+    """For each cause: how many messages failed, at which point, whose they were, how, and the affected nodes."""
+    rows = tables.balance[tables.balance["cause"] != ""]
+    for (point, group, outcome, cause), own in rows.groupby(["point", "group", "outcome", "cause"]):
+        yield (int(own["count"].sum()), int(point), f"messages of {group}",
+               cause if outcome == LOST else f"in flight, {cause}", list(own["node"].unique()))
+
+
+def quantities(tables: Tables) -> Iterator[Quantity]:
+    """What summary.csv says of the balance: one value for each run."""
+    for point, rows in tables.balance.groupby("point"):
+        is_lost = rows["outcome"] == LOST
+        chosen = {head: rows["outcome"] == outcome for outcome, head in HEADS.items()}
+        chosen |= {f"lost.{cause}": is_lost & (rows["cause"] == cause)
+                   for cause in sorted(rows.loc[is_lost, "cause"].unique())}
+        for name, counts in chosen.items():
+            totals = rows["count"].where(counts, 0).groupby(rows["run"]).sum()
+            yield Quantity(point, f"balance.{name.replace(' ', '-')}", "1", totals, totals.index.to_frame())
+        for group, own in rows.groupby("group"):
+            shares = pd.Series({run: loss_of(of_run) for run, of_run in own.groupby("run")}).rename_axis("run")
+            yield Quantity(point, f"balance.{group}.loss", "1", shares, shares.index.to_frame())
+
+
+def cards(tables: Tables) -> Iterator[Card]:
+    """How many messages were lost, if any were and the cards of telemetry do not say the same; and how many wait."""
+    rows = tables.balance[tables.balance["outcome"] == LOST]
+    if len(rows) and not ("telemetry" in tables and (rows["group"] == "publisher").all() and not tables.has_devices):
+        yield Card("lost messages", f"{rows['count'].sum():,}", True)
+    if waiting := tables.balance.loc[is_pending(tables.balance), "count"].sum():
+        yield Card("messages still in flight", f"{waiting:,}", waiting > MANY * tables.balance["count"].sum())
+
+
+def _in_flight(tables: Tables) -> Iterator[str]:
+    """A sentence for each group of which many messages have neither arrived nor failed at some point."""
+    for group, rows in tables.balance.groupby("group"):
+        waiting = rows["count"].where(is_pending(rows), 0).groupby(rows["point"]).sum()
+        counts = rows.groupby("point")["count"].sum()
+        shares = waiting / counts
+        if shares.max() > MANY:
+            point = shares.idxmax()
+            place = ", ".join(f"{name} {value}" for name, value in zip(tables.names, tables.values[point]))
+            others = f", the worst of {(shares > MANY).sum()} such points" if (shares > MANY).sum() > 1 else ""
+            yield (f"{waiting[point]:,} of {counts[point]:,} messages of {group} were still in flight "
+                   f"at the end{place and f' ({place}{others})'}. Delivery, latency and loss leave them out.")
+
+
+def _table(tables: Tables) -> Table:
+    """A row for each point and group, over all repetitions."""
+    cells = []
+    for (point, group), rows in tables.balance.groupby(["point", "group"]):
+        counts = rows.groupby("outcome")["count"].sum()
+        cells.append([*tables.values[point], group, *(f"{counts.get(outcome, 0):,}" for outcome in HEADS),
+                      "–" if math.isnan(loss := loss_of(rows)) else percent(loss)])
+    return Table([*tables.names, "group", *HEADS.values(), "loss"], cells, len(tables.keys) + 1)
+
+
+def print_summary(tables: Tables, _summary: pd.DataFrame) -> None:
+    """Prints the balance, unless every message has arrived."""
+    if tables.balance["outcome"].isin((LOST, IN_FLIGHT)).any():
+        table = _table(tables)
+        print_table(TITLE, table.head, table.rows, texts=("group",))
+        for line in _in_flight(tables):
+            print(line)
+
+
+def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
+    """The balance in the report."""
+    if len(tables.balance):
+        note = " ".join([sentence(TITLE), NOTE, *_in_flight(tables)])
+        yield Section("Message balance", note, tables=[_table(tables)])

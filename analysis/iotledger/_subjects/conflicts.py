@@ -1,0 +1,100 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""conflicts.csv: on which keys and ranges of keys transactions conflicted, and how often."""
+
+from __future__ import annotations
+
+from typing import Iterator
+
+import pandas as pd
+
+from .._base.text import clipped, noun, percent, print_table
+from .._figures.report_page import Section, Table
+from .._store.tables import Tables
+from .failures import name_all
+
+OF_KEY, OF_RANGE = "MVCC_READ_CONFLICT", "PHANTOM_READ_CONFLICT"
+FIRST, LAST = r"\x01", r"\xf4\x8f\xbf\xbf"  # as the table spells where all keys begin, and what ends a prefix's range
+READ = ["channel", "code", "key", "range_end"]  # columns that say what was read
+MOST_KEYS = {"terminal": 1, "report": 10}  # that are named of a round at a point
+MOST_PRINTED = 24  # rows in the terminal
+MOST_OPEN = 60  # rows of a table that is not folded away
+
+
+def name_read(code: str, key: str, range_end: str) -> str:
+    """A key in quotes, or a range in words."""
+    start = f'"{clipped(key)}"'
+    if code != OF_RANGE:
+        return start
+    if range_end == key + LAST:
+        return f"keys that begin with {start}"
+    words = ["keys", *([f"from {start}"] if key not in ("", FIRST) else []),
+             *([f'to "{clipped(range_end)}"'] if range_end else [])]
+    return " ".join(words) if words[1:] else "all keys"
+
+
+def _by_key(tables: Tables, most: int) -> Iterator[tuple[int, str, str, pd.DataFrame]]:
+    """Point, round, what was read, and its conflicts: the keys with most, then all others together."""
+    rows = tables.conflicts
+    has_channels = rows["channel"].nunique() > 1
+    for (point, label), own in rows.groupby(["point", "round"], sort=False):
+        reads = own.groupby(READ).ngroup()
+        order = reads.value_counts().sort_index().sort_values(ascending=False, kind="stable").index
+        named = order if len(order) <= most + 1 else order[:most]
+        for number in named:
+            of_key = own[reads == number]
+            channel, *read = of_key[READ].iloc[0]
+            yield point, label, name_read(*read) + f" on {channel}" * has_channels, of_key
+        if len(named) < len(order):
+            others = own[~reads.isin(named)]
+            nouns = " and ".join(word for code, word in ((OF_KEY, "keys"), (OF_RANGE, "ranges"))
+                                 if (others["code"] == code).any())
+            yield point, label, f"{len(order) - len(named):,} more {nouns}", others
+
+
+def _within_block(rows: pd.DataFrame) -> str:
+    return percent((rows["changed_in"] == "same-block").mean())
+
+
+def _of_rounds(tables: Tables) -> Table:
+    """How many transactions each round had, how many conflicts, and how many transactions they cost in the end."""
+    ends = tables.whole("transactions").ends
+    counts = tables.conflicts.groupby(["point", "round"]).size()
+    shown = {*tables.caliper["Name"], *tables.conflicts["round"]}
+    rows = []
+    for (point, label), own in ends[ends["round"].isin(shown)].groupby(["point", "round"], sort=False):
+        sent, failed = own["count"].sum(), own.loc[own["code"].isin((OF_KEY, OF_RANGE)), "count"].sum()
+        good = own.loc[own["is_good"], "count"].sum()
+        rows.append([*tables.values[point], label, f"{sent:,}", f"{counts.get((point, label), 0):,}", f"{failed:,}",
+                     f"{sent - good - failed:,}", percent(good / sent)])
+    head = [*tables.names, "round", "transactions", "conflicts", "failed by a conflict", "failed otherwise",
+            "succeeded"]
+    return Table(head, rows, len(tables.keys) + 1, "By round", len(rows) > MOST_OPEN)
+
+
+def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
+    """The conflicts of each round and of its keys; nothing if there were none."""
+    if tables.conflicts.empty:
+        return
+    rows = [[*tables.values[point], label, read, ", ".join(sorted(own["operation"].unique())),
+             name_all(own["client"].unique(), {}), f"{len(own):,}", _within_block(own)]
+            for point, label, read, own in _by_key(tables, MOST_KEYS["report"])]
+    words = [*tables.names, "round", "read", "operations", "clients"]
+    yield Section(
+        "Conflicts", "A transaction conflicts if another one changes what it has read, before it is committed. Each "
+        "attempt counts, for the first such key or range. Numbers are sums over all repetitions. A transaction fails "
+        "otherwise, with ABORTED, if only some of its endorsers have the change yet.",
+        tables=[_of_rounds(tables), Table([*words, "conflicts", "changed in the same block"], rows, len(words),
+                                          "By key", len(rows) > MOST_OPEN)])
+
+
+def print_keys(tables: Tables, _summary: pd.DataFrame) -> None:
+    """Prints the key with most conflicts of each round, and the others together; nothing if there were none."""
+    rows = [[*tables.values[point], label, read, f"{len(own):,}", _within_block(own)]
+            for point, label, read, own in _by_key(tables, MOST_KEYS["terminal"])]
+    if rows:
+        print_table("conflicts, by what the transactions had read", [*tables.names, "round", "read", "conflicts",
+                    "in the same block"], rows[:MOST_PRINTED], texts=("round", "read"))
+    if more := len(rows[MOST_PRINTED:]):
+        print(f"and {more} more {noun(more, 'rows')} in the report")

@@ -1,0 +1,155 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""devices.csv: what the programs of devices recorded, as quantities, as counts of texts, and over time."""
+
+from __future__ import annotations
+
+from collections import Counter
+from typing import Any, Collection, Iterable, Iterator
+
+import numpy as np
+import pandas as pd
+from numpy.typing import NDArray
+
+from .._base.quantities import Quantity
+from .._base.text import clipped, human, print_table, scale_for
+from .._figures.figures import CURVE_COLOURS
+from .._figures.report_figures import MAX_POINTS, Figure, over_time, shortened, title
+from .._figures.report_page import MAX_ROWS, Section, Table, name_first_run
+from .._store import records
+from .._store.measures import TOTALS
+from .._store.tables import Tables
+from . import events
+
+# Names that are taken also in results that have no such quantity, as the report looks for them.
+OF_RESOURCES = ("cpu", "cpu_time", "memory", *(name for name, _ in TOTALS))
+OF_FAULTS = ("outage.lost", "failover.lost")
+STATISTICS = ("mean", "min", "p50", "p95", "max")
+MOST_PRINTED = 20  # rows in the terminal
+MOST_PLOTS = 24
+MOST_TEXTS = 5  # of a column
+GAP = 2.5  # a time without records that is this many times the usual one interrupts a line
+
+
+def named_quantities(tables: Tables, taken: Collection[str]) -> Iterator[tuple[str, Quantity]]:
+    """What summary.csv says of recorded numbers, and under which name. @param taken names of the other quantities"""
+    found = [quantity for quantity in records.quantities(tables.devices, tables.recorded(texts=False))
+             if quantity.values.notna().any() or (quantity.point, quantity.name) in tables.moments]
+    short = {quantity.name: _short(quantity.name) for quantity in found}
+    times = Counter([*short.values(), *taken, *OF_FAULTS])
+    for quantity in found:
+        name = short[quantity.name]
+        yield name if times[name] == 1 and name.rpartition(".")[2] not in OF_RESOURCES else quantity.name, quantity
+
+
+def _short(name: str) -> str:
+    """`sensor.wait` of `sensor.record.wait_s`."""
+    group, _, column = name.rpartition(records.INFIX)
+    return f"{group}.{records.split(column)[0]}"
+
+
+def _names(tables: Tables, summary: pd.DataFrame) -> dict[str, str]:
+    """The names in the summary of the recorded quantities, by their long names."""
+    there = set(summary["quantity"])
+    return {quantity.name: quantity.name if quantity.name in there else _short(quantity.name)
+            for _, quantity in named_quantities(tables, ())}
+
+
+def _numbers(tables: Tables, summary: pd.DataFrame, most: int) -> Table:
+    """A row for each point and recorded quantity; its heading says if there are more than @p most."""
+    own = summary[summary["quantity"].isin(_names(tables, summary).values())]
+    rows = [[*tables.values[row["point"]], row["quantity"], f"{row['count']:,}",
+             *(_number(row[statistic], row["unit"]) for statistic in STATISTICS)]
+            for row in own.head(most).to_dict("records")]
+    return Table([*tables.names, "quantity", "values", *STATISTICS], rows, len(tables.keys) + 1,
+                 f"The first {most} of {len(own):,} rows; summary.csv has all" if len(own) > most else "")
+
+
+def _number(value: float, unit: str) -> str:
+    if unit == "1":
+        return f"{value:.6g}"
+    return f"{value:.3g} {unit}" if 0 < abs(value) < 1e-9 else human(value, unit)  # no smaller unit has a name
+
+
+def print_summary(tables: Tables, summary: pd.DataFrame) -> None:
+    """Prints the statistics of the recorded numbers; nothing without any."""
+    table = _numbers(tables, summary, MOST_PRINTED)
+    if table.rows:
+        print_table(f"what devices recorded{table.heading and f' ({table.heading.lower()})'}", table.head, table.rows,
+                    texts=("quantity",))
+
+
+def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+    """The same in the report, the most frequent texts, and the numbers over time."""
+    if shown := [table for table in (_numbers(tables, summary, MAX_ROWS), _texts(tables)) if table.rows]:
+        yield Section("Devices", "What the programs recorded, over all nodes of a group and all repetitions. "
+                      "Numbers that are not finite are left out.", tables=shown)
+    yield from _over_time(tables, summary)
+
+
+def _texts(tables: Tables) -> Table:
+    """The most frequent values of each column of text, by point and group."""
+    columns: dict[tuple[int, str, str], Counter[str]] = {}
+    for (point, group, column, text), count in tables.count_texts().items():
+        columns.setdefault((point, group, column), Counter())[text] = count
+    rows: list[list[Any]] = []
+    for (point, group, column), counts in sorted(columns.items()):
+        often = [(clipped(text), count) for text, count in counts.most_common(MOST_TEXTS)]
+        if others := len(counts) - len(often):
+            often.append((f"({others:,} more)", counts.total() - sum(count for _, count in often)))
+        rows += [[*tables.values[point], f"{group}.{column}", text, f"{count:,}"] for text, count in often]
+    return Table([*tables.names, "column", "text", "times"], rows[:MAX_ROWS], len(tables.keys) + 2,
+                 "Most frequent texts")
+
+
+def _over_time(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+    """A plot for each quantity that the first run has."""
+    rows, (point, run) = tables.devices, tables.first_run
+    rows = rows[(rows["point"] == point) & (rows["run"] == run)]
+    found = [quantity for quantity in records.quantities(rows, tables.recorded(texts=False))
+             if quantity.values.notna().any()]
+    if not found:
+        return
+    names, faults = _names(tables, summary), events.faults(tables)
+    plots = {f"recorded-{number}": _figure(names[quantity.name], quantity, tables.of_load(quantity.rows, "time_s"),
+                                           faults) for number, quantity in enumerate(found[:MOST_PLOTS], 1)}
+    notes = ("The line is the mean of what a group recorded in a short step of time; the band goes from the least to "
+             "the greatest value. Both have a gap where nothing was recorded for unusually long.",
+             "Both are of a random part of the rows." * ("devices" in tables.shares),
+             f"These are the first {MOST_PLOTS} of {len(found)} quantities." * (len(found) > MOST_PLOTS),
+             tables.tell_clock())
+    yield Section("Records over time", name_first_run(tables, tables.devices) + " ".join(filter(None, notes)), plots)
+
+
+def _figure(name: str, quantity: Quantity, times: pd.Series[float], faults: list[tuple[float, str]]) -> Figure:
+    """A quantity's mean and extremes in about MAX_POINTS steps. @param times of its values [s]"""
+    factor, unit = scale_for(quantity.values.abs().max(), quantity.unit)
+    rows = pd.DataFrame({"time": times, "value": quantity.values / factor}).dropna()
+    width = (rows["time"].max() - rows["time"].min()) / MAX_POINTS or 1.0
+    steps = rows.groupby((rows["time"] - rows["time"].min()) // width)
+    x, colour = shortened(steps["time"].mean()), CURVE_COLOURS[0]
+    low, mean, high = (shortened(steps["value"].agg(statistic)) for statistic in ("min", "mean", "max"))
+    spans = _spans(steps["time"].min().to_numpy(), steps["time"].max().to_numpy(), width)
+    return over_time(
+        [{"type": "scatter", "mode": "lines", "x": _with_gaps(x[span] + x[span][::-1] for span in spans),
+          "y": _with_gaps(high[span] + low[span][::-1] for span in spans), "fill": "toself",
+          "fillcolor": f"{colour}2e", "line": {"width": 0}, "hoverinfo": "skip"},
+         {"type": "scatter", "mode": "lines+markers", "x": _with_gaps(x[span] for span in spans),
+          "y": _with_gaps(mean[span] for span in spans), "line": {"color": colour, "width": 1.6},
+          "marker": {"size": 4}, "hovertemplate": f"%{{y}} {unit} at %{{x}}s<extra></extra>"}],
+        name, {"ticksuffix": unit, "title": title(name.rpartition(".")[2])}, faults)
+
+
+def _spans(first: NDArray[Any], last: NDArray[Any], width: float) -> list[slice]:
+    """The steps between which there is no gap. @param first, last times of each step's records [s]
+    @param width of a step [s]"""
+    periods = np.sort(np.diff(first))
+    usual = max(periods[(len(periods) - 1) // 2] if len(periods) else 0.0, width)
+    begins = [0, *(np.flatnonzero(first[1:] - last[:-1] > GAP * usual) + 1), len(first)]
+    return [slice(begin, end) for begin, end in zip(begins, begins[1:])]
+
+
+def _with_gaps(lines: Iterable[list[float]]) -> list[float | None]:
+    """Several lines as one of plotly.js, which leaves a gap at None."""
+    return [value for line in lines for value in (None, *line)][1:]

@@ -1,0 +1,141 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The joules of resources.csv, for a node and for each thing that nodes did."""
+
+from __future__ import annotations
+
+from typing import Iterator, Sequence
+
+import numpy as np
+import pandas as pd
+
+from .._base.quantities import Quantity
+from .._base.text import human, print_table
+from .._figures.report_page import Section, Table
+from .._store.measures import ATTACKED, JOULES, measured
+from .._store.tables import Tables, by_quantity, points_in
+
+RUN = ["point", "run"]
+COLUMNS = [column for _, column in JOULES]
+NODE = "node"
+RADIO_ONLY = ("Where only the radio has joules, the machine has no figures: give its host the profile esp32 or "
+              "raspberry-pi-4, or hosts.NAME.power.")
+
+# What nodes do, its table, and the roles that work for it. Programmed devices publish messages, each group its own.
+WORK = (("reading", "telemetry", ("publisher", "subscriber", "broker")),
+        ("operation", "operations", ("device", "broker")),
+        ("request", "requests", ("application", "provider", "gateway")),
+        ("transaction", "transactions", ("client", "peer", "orderer")))
+
+
+def quantities(tables: Tables) -> Iterator[Quantity]:
+    """What summary.csv says of the joules for one reading, operation, message, request or transaction."""
+    known = measured(tables.resources).dropna(subset=COLUMNS, how="all")
+    for work, role, counts in _work(tables, set(known["role"])):
+        samples = known[known["role"] == role]
+        if work == "transaction":
+            joules = _in_workload(samples, tables.workload).groupby(RUN)[COLUMNS].sum(min_count=1)
+        elif "resources" in tables.shares:
+            joules = pd.concat(rows[(rows["role"] == role) & (rows.get("measured_s") != 0)].groupby(RUN)[COLUMNS]
+                               .sum(min_count=1) for rows in
+                               tables.pieces("resources", ["role"], [*COLUMNS, "measured_s"])
+                               ).groupby(RUN).sum(min_count=1)
+        else:
+            joules = samples.groupby(RUN)[COLUMNS].sum(min_count=1)
+        for point, runs in joules.div(counts, axis=0).reset_index().groupby("point"):
+            for part, column in JOULES:
+                yield Quantity(point, f"energy.{role}.{work}{part}", "J", runs[column], runs)
+
+
+def _work(tables: Tables, roles: set[str]) -> Iterator[tuple[str, str, pd.Series]]:
+    """What some roles work for, the role, and how many of these each run has, however they ended."""
+    for work, table, workers in WORK:
+        if table in tables and roles.intersection(workers) and len(getattr(tables, table)):
+            if table == "telemetry":  # it has a row for each receiver
+                counts = _count(tables, table, ["publisher", "receiver"])
+                counts = counts.groupby([*RUN, "publisher"]).max()
+            elif table == "operations":
+                counts = _count(tables, table, ["outcome"]).drop(list(ATTACKED), level="outcome", errors="ignore")
+            else:
+                counts = _count(tables, table, [])
+            yield from ((work, role, counts.groupby(RUN).sum()) for role in workers if role in roles)
+    if "publishes" in tables and roles.intersection(tables.publishes["group"]):
+        for group, counts in _count(tables, "publishes", ["group"]).groupby("group"):
+            if group in roles:
+                yield "message", group, counts.droplevel("group")
+
+
+def _count(tables: Tables, table: str, by: Sequence[str]) -> pd.Series:
+    """The number of all rows of a table, by point, run and some columns."""
+    keys = [*RUN, *by]
+    return pd.concat(rows.groupby(keys).size() for rows in tables.pieces(table, by)).groupby(keys).sum()
+
+
+def _in_workload(samples: pd.DataFrame, workload: pd.DataFrame) -> pd.DataFrame:
+    """The samples that overlap a ledger's workload, without the idle joules of the time before and after it."""
+    rows = samples.merge(workload.reset_index(), on=RUN)
+    overlap = np.minimum(rows["time_s"], rows["end"]) - np.maximum(rows["begin_s"], rows["begin"])
+    outside = rows["idle_j"] * (1 - overlap / rows["measured_s"]).clip(lower=0)
+    return rows.assign(idle_j=rows["idle_j"] - outside, energy_j=rows["energy_j"] - outside)[overlap > 0]
+
+
+def _subjects(summary: pd.DataFrame) -> list[tuple[str, str]]:
+    """The roles that have joules, each with what it works for, or with NODE if that is not counted."""
+    works: dict[str, dict[str, None]] = {}
+    for name in summary.loc[summary["unit"] == "J", "quantity"].unique():
+        _, role, *rest = name.split(".")
+        works.setdefault(role, {}).update((word, None) for word in rest if f".{word}" not in dict(JOULES))
+    return [(role, work) for role, own in works.items() for work in own or [NODE]]
+
+
+def _table(tables: Tables, summary: pd.DataFrame) -> Table:
+    """A row for each point, role and what it works for."""
+    found, subjects, rows = by_quantity(summary), _subjects(summary), []
+
+    def mean(point: int, name: str) -> str:
+        row = found.get((point, f"energy.{name}"))
+        return human(row["mean"], row["unit"]) if row else ""
+
+    for point in points_in(summary):
+        for role, work in subjects:
+            each = [mean(point, f"{role}{'' if work == NODE else f'.{work}'}{part}") for part, _ in JOULES]
+            if any(each):
+                rows.append([*tables.values[point], role, work, *each, mean(point, role), mean(point, f"{role}.power")])
+    return Table([*tables.names, "role", "for one", "energy", "idle", "busy", "radio", "whole run, one node",
+                  "mean power"], rows, len(tables.keys) + 2)
+
+
+def _has_all_machines(table: Table) -> bool:
+    return all(row[table.text_columns] for row in table.rows)
+
+
+def _notes(tables: Tables, table: Table) -> list[str]:
+    """What a reader has to know about the table."""
+    notes = [] if _has_all_machines(table) else [RADIO_ONLY]
+    if "publishes" in tables and len(tables.publishes) and not any(name in tables for _, name, _ in WORK):
+        ends = pd.DataFrame({"last": tables.whole("publishes").spans["end"],
+                             "run": tables.resources.groupby(RUN)["time_s"].max()})
+        for last, run in ends[ends["last"] < ends["run"] / 2].head(1).itertuples(index=False):
+            notes.append(f"The programs published nothing after {human(last, 's')} of a run of {human(run, 's')}. The "
+                         "figures include that idle time: to leave it out, shorten devices.duration or let waiting "
+                         "programs time out.")
+    return notes
+
+
+def print_summary(tables: Tables, summary: pd.DataFrame) -> None:
+    """Prints the joules at each point, if any are known."""
+    if (summary["unit"] == "J").any():
+        table = _table(tables, summary)
+        print_table("energy", table.head, table.rows, ("role", "for one"))
+        for note in _notes(tables, table):
+            print(note)
+
+
+def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+    """The same in the report."""
+    if (summary["unit"] == "J").any():
+        table = _table(tables, summary)
+        yield Section("Energy", "The joules of all nodes of a role, divided by the number of things that they work "
+                      "for. Idle is what the machines draw anyway; busy and radio come on top."
+                      + "".join(f" {note}" for note in _notes(tables, table)), tables=[table])

@@ -1,0 +1,84 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""events.csv: faults, attacks and what was detected."""
+
+from __future__ import annotations
+
+from typing import Iterator
+
+import pandas as pd
+
+from .._base.described import ATTACKS, FAULTS
+from .._base.text import clipped, noun
+from .._figures.report_page import Section, Table
+from .._store.measures import ATTACKED
+from .._store.tables import Tables
+
+MAX_EVENTS = 30  # listed one by one; of more, how many of each kind there are
+REFUSED = "refused"  # an event that a ledger can have very many of
+LOG = "log"  # a line that the program of a device logged
+MAX_LINES = 200  # of the log that are listed
+
+
+def faults(tables: Tables) -> list[tuple[float, str]]:
+    """When what the scenario has go wrong began and ended in the first run [s], and what it was called."""
+    events = tables.of_first_run(tables.events, "time_s")
+    # An attack that has no event of its own began with its first answer.
+    answers = [f"{attack}-{answer}" for attack in set(ATTACKS) - set(events["event"]) for answer in ATTACKED]
+    events = events[events["event"].str.removesuffix("-ended").isin(FAULTS)
+                    | events["event"].isin(answers) & ~events.duplicated("event")]
+    return [(time, f"{event} {nodes.iloc[0]}" if len(nodes) == 1 else f"{event} of {len(nodes)} nodes")
+            for (time, event), nodes in events.groupby(["time", "event"])["node"]]
+
+
+def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
+    """A few events with all that is known of them; of many, how many of each kind there were.
+
+    What a ledger's peers and clients refused is only counted. What devices logged is `show_log`'s.
+    """
+    events = tables.events[tables.events["event"] != LOG]
+    if events.empty:
+        return
+    notable = events[events["event"] != REFUSED] if "transactions" in tables else events
+    shown = []
+    if 0 < len(notable) <= MAX_EVENTS:
+        shown.append(_listed(tables, notable))
+    if len(notable) < len(events) or len(notable) > MAX_EVENTS:
+        shown.append(_counted(events))
+    yield Section("Events", tables.tell_clock(), tables=shown)
+
+
+def show_log(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
+    """How much devices logged, and the beginning and the end of the first run that has a log."""
+    lines = tables.events[tables.events["event"] == LOG]
+    if lines.empty:
+        return
+    point, run = lines["point"].iloc[0], lines["run"].iloc[0]
+    own = lines[(lines["point"] == point) & (lines["run"] == run)]
+    half = MAX_LINES // 2
+    parts = {"Lines": own} if len(own) <= MAX_LINES else {f"The first {half} lines": own[:half],
+                                                          f"The last {half} lines": own[-half:]}
+    place = ", ".join(f"{name} {value}" for name, value in zip(tables.names, tables.values[point]))
+    yield Section("Log", f"Devices logged {len(lines):,} {noun(len(lines), 'lines')}; events.csv has all. "
+                  f"{tables.tell_clock()}".strip(), tables=[
+                      Table(["time [s]", "node", "text"],
+                            [[f"{time:.3f}", node, clipped(text)]
+                             for time, node, text in zip(rows["time"], rows["node"], rows["detail"])],
+                            3, f"{heading} of run {run}{place and f' with {place}'}", len(own) > MAX_EVENTS)
+                      for heading, rows in parts.items()])
+
+
+def _listed(tables: Tables, events: pd.DataFrame) -> Table:
+    columns = ["point", "run", "time", "node", "event", "detail"]
+    rows = [[*tables.values[point], run, f"{round(time, 3):g}", *cells]
+            for point, run, time, *cells in events[columns].itertuples(index=False, name=None)]
+    head = [*tables.names, "run", "time [s]", "node", "event", "detail"]
+    return Table(head, rows, text_columns=len(head))
+
+
+def _counted(events: pd.DataFrame) -> Table:
+    counts = events["event"].value_counts().sort_index()
+    counts = counts.sort_values(ascending=False, kind="stable")
+    rows = [[kind, f"{count:,}"] for kind, count in counts.head(MAX_EVENTS).items()]
+    return Table(["event", "count"], rows, text_columns=1)

@@ -1,0 +1,97 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""What follows when the leading orderer of a ledger crashes, from events.csv."""
+
+from __future__ import annotations
+
+from typing import Any, Iterator
+
+import pandas as pd
+
+from .._base.quantities import Quantity
+from .._base.text import human, print_table
+from .._figures.report_page import Section, Table, sentence
+from .._store.tables import Tables, by_quantity, points_in
+
+UNITS = {"election": "s", "resume": "s", "lost": "1"}
+COLUMNS = ("new leader", "new block", "lost")
+
+
+def quantities(tables: Tables) -> Iterator[Quantity]:
+    """What summary.csv says of crashes: a value for each crash of a leader and channel it led.
+
+    `election` and `resume` count from the crash; they are missing if it never came to that. A leader
+    that crashes before it has made a block keeps those waiting who wait since an earlier crash.
+    `lost` is of all the run.
+    """
+    rows = [row for (point, run), events in tables.events.groupby(["point", "run"])
+            for row in _of_run(point, run, events)]
+    crashes = pd.DataFrame(rows, columns=["point", "run", *UNITS])
+    for point, own in crashes.groupby("point"):
+        for name, unit in UNITS.items():
+            yield Quantity(point, f"failover.{name}", unit, own[name], own)
+
+
+def _of_run(point: int, run: int, events: pd.DataFrame) -> Iterator[dict[str, Any]]:
+    rows: list[dict[str, Any]] = []
+    lost = 0
+    leaders: dict[str, str] = {}  # by channel
+    waiting: dict[str, list[tuple[float, dict[str, Any]]]] = {}  # crashes and rows, by channel
+    for time, node, event, detail in events[["time", "node", "event", "detail"]].itertuples(
+            index=False):
+        channel = detail.partition(" ")[0]
+        if event == "crash":
+            for led in [led for led, leader in leaders.items() if leader == node]:
+                rows.append({"point": point, "run": run})
+                waiting.setdefault(led, []).append((time, rows[-1]))
+                del leaders[led]
+        elif event == "leader-elected":
+            if leaders.get(channel) != node:
+                for crashed, row in waiting.get(channel, []):
+                    row.setdefault("election", time - crashed)
+            leaders[channel] = node
+        elif event == "commits-resumed":
+            for crashed, row in waiting.pop(channel, []):
+                row["resume"] = time - crashed
+        elif event == "messages-lost":
+            lost += int(detail.split()[1])
+    for row in rows:
+        yield {**row, "lost": lost}
+
+
+def _title(summary: pd.DataFrame) -> str:
+    """What the numbers of `rows_of` are of."""
+    crashes = int(summary.loc[summary["quantity"] == "failover.lost", "count"].max())
+    return ("crash of the leading orderer: time to a new leader, time to its first block at a peer, "
+            "acknowledged transactions lost" + ("; mean (least to most) of "
+                                                f"{crashes} crashes" if crashes > 1 else ""))
+
+
+def rows_of(tables: Tables, summary: pd.DataFrame) -> list[list[str]]:
+    """A row of cells for each point at which a leader crashed."""
+    found = by_quantity(summary)
+    return [[*tables.values[point], *(_cell(found.get((point, f"failover.{name}"))) for name in UNITS)]
+            for point in points_in(summary) if (point, "failover.lost") in found]
+
+
+def _cell(row: dict[str, Any] | None) -> str:
+    if row is None:
+        return "never"
+    mean = human(row["mean"], row["unit"])
+    if row["count"] < 2:
+        return mean
+    return f"{mean} ({human(row['min'], row['unit'])} to {human(row['max'], row['unit'])})"
+
+
+def print_failover(tables: Tables, summary: pd.DataFrame) -> None:
+    """Prints what followed crashes of the leading orderer, one row a point; nothing without one."""
+    if rows := rows_of(tables, summary):
+        print_table(_title(summary), [*tables.names, *COLUMNS], rows)
+
+
+def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+    """The same in the report."""
+    if rows := rows_of(tables, summary):
+        yield Section("Failover", sentence(_title(summary)), tables=[
+            Table([*tables.names, *COLUMNS], rows, len(tables.keys))])

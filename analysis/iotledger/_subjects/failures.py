@@ -1,0 +1,210 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""What failed, how often, how and whom it hit; and the points of a sweep at which nothing worked.
+
+Nothing worked where all that was wanted failed: of key verification, no verification and no send came to an answer,
+though rounds of them were wanted (that a wrong key was found is an answer); no message arrived; no request of the
+platform was done; no viewing of a live stream lasted; no transaction and no query of a ledger's workload succeeded;
+no message that a programmed device published went through. Such devices need not publish or call the ledger at all.
+What only prepares these, as registering does, is no success where they fail.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from pathlib import Path
+from typing import Any, Iterator, Mapping, NamedTuple
+
+import pandas as pd
+
+from .._base.points import Point, yaml_value
+from .._base.text import noun
+from .._figures.report_page import Section, Table, sentence
+from .._store.measures import ATTACKED, KINDS
+from .._store.tables import Tables
+from . import balance
+
+PREPARING = ("register", "topic-register", "topic-subscribe")  # operations
+OF_PLATFORM = "platform"  # round of the transactions of devices and applications
+FAILED = re.compile(r".*? (\d+) [A-Z_]+: (.*)", re.DOTALL)  # round, count, code and error
+# Events that explain no failure of others; `failed` is of a ledger's transactions.
+NO_REASONS = ("leader-elected", "commits-resumed", "connection-restored", "telemetry-heard", "failed", "log")
+LONGEST = 200  # characters of a reason
+TITLE = "what failed, and whom it hit"
+COLUMNS = ("failed", "how", "whom", "times")
+MOST_ROWS = {"terminal": 10, "report": 100}  # of the table of failures; of more, those that occur most
+MOST_NAMES = 3  # of those that were hit
+NAME = re.compile(r"(.*?)(\d*)")
+
+
+class Told(NamedTuple):
+    """How many of something there were, and what a good end is called."""
+
+    nouns: str
+    succeeded: str
+
+
+WORDS = {"operations": Told("operations", "came to an answer"), "telemetry": Told("messages", "arrived"),
+         "requests": Told("requests", "were done"), "streams": Told("viewings", "lasted until the viewer left"),
+         "transactions": Told("transactions", "succeeded"), "publishes": Told("published messages", "went through")}
+
+
+def find(tables: Tables) -> dict[int, str]:
+    """What went wrong at the points of a sweep at which nothing worked: a line for each."""
+    ends = {name: tables.whole(name).ends for name in WORDS if name in tables}
+    events = dict(iter(tables.events.groupby("point")))
+    may_be_idle = tables.has_devices or "guests" in tables  # the ledger
+    found = {}
+    for point in tables.points:
+        own = {name: rows[rows["point"] == point.number] for name, rows in ends.items()}
+        if "transactions" in own and own["transactions"].empty and may_be_idle and tables.caliper.empty:
+            del own["transactions"]
+        lines = [line for line in _judge(point, own, events.get(point.number, tables.events[:0])) if line is not None]
+        if lines and all(lines):
+            found[point.number] = "; ".join(lines)
+    return found
+
+
+def _judge(point: Point, ends: Mapping[str, pd.DataFrame], events: pd.DataFrame) -> Iterator[str | None]:
+    """A line for each table whose things all failed; nothing for one of which some worked, None for one without any."""
+    told = events[~events["event"].isin(NO_REASONS)]
+    said = Counter(told["event"] + ": " + told["detail"])
+    if "operations" in ends:
+        yield _of_verification(point, ends["operations"], said)
+    asked = [name for name in ("telemetry", "requests", "streams", "publishes") if name in ends and len(ends[name])]
+    for name in asked:
+        yield _of_all(name, ends[name], said)
+    if "transactions" in ends:
+        rows = ends["transactions"]
+        if "requests" in asked or "streams" in asked:  # these tell what the platform's transactions are for
+            rows = rows[rows["round"] != OF_PLATFORM]
+            if rows.empty:
+                return
+        reasons: Counter[str] = Counter()
+        for detail in events.loc[events["event"] == "failed", "detail"]:
+            if match := FAILED.fullmatch(detail):
+                reasons[match[2]] += int(match[1])
+        yield "no transaction was sent" if rows.empty else _of_all("transactions", rows, reasons)
+
+
+def _of_verification(point: Point, ends: pd.DataFrame, said: Counter[str]) -> str | None:
+    ends = ends[~ends["outcome"].isin(ATTACKED)]
+    meant = ends[~ends["operation"].isin(PREPARING)]
+    if meant.empty and yaml_value(point.yaml)["keyVerification"]["rounds"] == 0:
+        meant = ends  # they are all that was wanted
+        if meant.empty or meant["is_good"].any():
+            return None
+    return _of_all("operations", meant, said) if len(meant) else _tell("no verification began", Counter(), said)
+
+
+def _of_all(name: str, ends: pd.DataFrame, reasons: Counter[str]) -> str:
+    """A line if all of these failed, else nothing."""
+    if ends["is_good"].any():
+        return ""
+    count, told = int(ends["count"].sum()), WORDS[name]
+    what = (f"none of {count:,} {told.nouns} {told.succeeded}" if count > 1 else
+            f"not one {noun(count, told.nouns)} {told.succeeded.replace('were', 'was')}")
+    counts: Counter[str] = Counter()
+    for how, times in zip(_how(name, ends), ends["count"]):
+        counts[how] += int(times)
+    return _tell(what, counts, reasons)
+
+
+def _tell(what: str, counts: Counter[str], reasons: Counter[str]) -> str:
+    """One line with the most frequent outcomes and the most frequent reason."""
+    ends = ", ".join(f"{count:,} {how}" for how, count in counts.most_common(3))
+    reason = " ".join(reasons.most_common(1)[0][0].split()) if reasons else ""
+    if len(reason) > LONGEST:
+        reason = reason[:LONGEST] + "…"
+    return what + (f": {ends}" if ends else "") + (f" ({reason})" if reason else "")
+
+
+def _how(name: str, ends: pd.DataFrame) -> list[str]:
+    """How things ended, in words: their outcome and code."""
+    outcome, *codes = (ends[word] for word in KINDS[name].words if word not in ("operation", "round", "group"))
+    return [code if code and end == "failed" else f"{end} {code}".strip()
+            for end, code in zip(outcome, codes[0] if codes else [""] * len(ends))]
+
+
+def rows_of(tables: Tables, most: int) -> list[list[str]]:
+    """A row of cells for each kind of failure at each point: the swept values, what failed, how, whom it hit, how often.
+
+    @param most rows, the most frequent first
+    """
+    found = list(balance.failures(tables))
+    for name, told in WORDS.items():
+        if name not in tables:
+            continue
+        ends = tables.whole(name).ends
+        bad = ends[~ends["is_good"]]
+        if name == "operations":
+            bad = bad[~bad["outcome"].isin(ATTACKED)]
+        elif name in ("telemetry", "publishes"):  # not in the balance of an earlier release, or with a real broker
+            keys = ["point", "run", *(["group"] if name == "publishes" else [])]
+            bad = bad[~pd.MultiIndex.from_frame(bad[keys]).isin(list(tables.balance[keys].itertuples(index=False)))]
+        what = bad["operation"] if name == "operations" else pd.Series(told.nouns, bad.index)
+        if name in ("transactions", "publishes"):
+            what = what + " of " + bad[KINDS[name].words[0]]
+        for (point, kind, how), own in bad.groupby(["point", what, pd.Series(_how(name, bad), bad.index, dtype=object)]):
+            found.append((int(own["count"].sum()), int(point), kind, how, own["whom"].unique()))
+    found.sort(key=lambda row: -row[0])
+    organizations: dict[int, Mapping[str, str]] = {}
+    rows = []
+    for count, point, kind, how, whom in found[:most]:
+        if point not in organizations:
+            organizations[point] = _organizations(tables, point)
+        rows.append([*tables.values[point], kind, how, name_all(whom, organizations[point]), f"{count:,}"])
+    return rows
+
+
+def name_all(names: Any, organizations: Mapping[str, str]) -> str:
+    """`application3, 6, 9 … of Org3`: some of those that were hit. @param organizations that some nodes are of"""
+    found = sorted((match[1], int(match[2] or 0), match[0]) for name in names if (match := NAME.fullmatch(name)))
+    said, last = [], None
+    for stem, _, name in found[:MOST_NAMES]:
+        said.append(name.removeprefix(stem) if stem == last and stem != name else name)
+        last = stem
+    own = {organizations.get(name) for name in names}
+    return (", ".join(said) + (" …" if len(found) > MOST_NAMES else "")
+            + (f" of {own.pop()}" if len(own) == 1 and None not in own and len(set(organizations.values())) > 1 else ""))
+
+
+def _organizations(tables: Tables, number: int) -> dict[str, str]:
+    """The organisation of each client, application and provider at a point, as the simulator spreads them."""
+    point = next(point for point in tables.points if point.number == number)
+    path = Path(tables.folder, point.folder, "scenario.yaml")
+    scenario = yaml_value(point.yaml or (path.read_text(encoding="utf-8") if path.is_file() else "")) or {}
+    names = [entry["name"] for entry in groups_of(scenario, "fabric", "organizations")]
+    own: dict[str, Any] = {f"client{place}": None
+                           for place in range(1, int((scenario.get("workload") or {}).get("clients") or 0) + 1)}
+    for role, key in (("application", "organization"), ("provider", "organizations")):
+        chosen = [group.get(key) for group in groups_of(scenario, "platform", f"{role}s")
+                  for _ in range(int(group.get("count", 1)))]
+        own.update({f"{role}{place}": name for place, name in enumerate(chosen, 1)})
+    return {name: (chosen if isinstance(chosen, str) else " and ".join(chosen)) if chosen
+            else names[(int(NAME.fullmatch(name)[2]) - 1) % len(names)] for name, chosen in own.items()} if names else {}
+
+
+def groups_of(scenario: Mapping[str, Any], section: str, key: str) -> list[Mapping[str, Any]]:
+    """The groups that a section has, of which there may be one."""
+    found = (scenario.get(section) or {}).get(key) or []
+    return [found] if isinstance(found, Mapping) else found
+
+
+def print_failures(tables: Tables) -> None:
+    """Prints a line for each kind of failure, as `109 UNAVAILABLE: application3, 6, 9 … of Org3 (requests)`."""
+    rows = rows_of(tables, MOST_ROWS["terminal"])
+    if rows:
+        print(f"{TITLE}:")
+    for *values, kind, how, whom, times in rows:
+        place = "".join(f", {name} {value}" for name, value in zip(tables.names, values))
+        print(f"  {times} {how}: {whom or 'nobody is named'} ({kind}{place})")
+
+
+def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
+    """The same in the report."""
+    if rows := rows_of(tables, MOST_ROWS["report"]):
+        yield Section("Failures", sentence(TITLE), tables=[
+            Table([*tables.names, *COLUMNS], rows, len(tables.keys) + len(COLUMNS) - 1)])

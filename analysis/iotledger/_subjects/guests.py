@@ -1,0 +1,39 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""guests.csv: the connections of real programs, and those to a real broker."""
+
+from __future__ import annotations
+
+from typing import Iterator
+
+import pandas as pd
+
+from .._base.text import human, print_table
+from .._figures.report_page import Section, Table
+from .._store.tables import Tables
+
+TITLE = "real connections"
+
+
+def _table(tables: Tables) -> Table:
+    """A row for each point, way and end."""
+    words = ["protocol", "node", "server", "end"]
+    rows = [[*tables.values[point], *way, f"{len(own):,}",
+             *(human(own[column].sum(), "B") for column in ("from_program_bytes", "to_program_bytes"))]
+            for (point, *way), own in tables.guests.groupby(["point", *words])]
+    return Table([*tables.names, *words, "connections", "from the program", "to the program"], rows,
+                 len(tables.keys) + len(words))
+
+
+def print_summary(tables: Tables, _summary: pd.DataFrame) -> None:
+    """Prints how many connections there were, how they ended, and their bytes; nothing without any."""
+    table = _table(tables)
+    if table.rows:
+        print_table(TITLE, table.head, table.rows, texts=table.head[:table.text_columns])
+
+
+def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
+    """The same in the report."""
+    if (table := _table(tables)).rows:
+        yield Section(TITLE.capitalize(), "Real programs took part in this run.", tables=[table])

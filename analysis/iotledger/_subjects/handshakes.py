@@ -1,0 +1,109 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""What TLS handshakes cost, from handshakes.csv, and how many times as much that is as with classical keys."""
+
+from __future__ import annotations
+
+from typing import Iterator
+
+import pandas as pd
+
+from .._base.quantities import Quantity
+from .._base.text import human, print_table
+from .._figures.report_page import Section, Table, sentence
+from .._store.tables import Tables, by_quantity, points_in, roles_of
+
+TITLE = ("TLS handshakes: bytes of both ends, and the time from when a client connects until the broker accepts it, "
+         "for the first time and again")
+COMPARED = "; in parentheses, times as much as with the sweep's classical algorithms"
+ALGORITHMS = ("network.tls.group", "network.tls.certificate")  # the keys whose values may be post-quantum
+# The head of a column, and the quantity and statistic that it shows.
+COLUMNS = {"bytes": ("bytes", "mean"), "first, mean": ("first", "mean"), "again, p95": ("again", "p95")}
+FAILURES = ("failed attempts", "still failing at the end")  # further columns, if an attempt has failed
+FAILED = "failed"  # the kind of a client's last row if it tried in vain until the end
+NO_DEVICES = ("subscriber", "broker", "attacker")  # roles; a broker is the client of another one by its bridge
+
+
+def quantities(tables: Tables) -> Iterator[Quantity]:
+    """What summary.csv says of the handshakes of devices, and of those of each role."""
+    for point, own in tables.handshakes.groupby("point"):
+        roles = roles_of(own["client"])
+        yield from _quantities(point, "", own[~roles.isin(NO_DEVICES)])
+        for role, rows in own[roles != ""].groupby(roles[roles != ""]):
+            yield from _quantities(point, str(role), rows)
+
+
+def _name(role: str, quantity: str) -> str:
+    return ".".join(filter(None, ("handshake", role, quantity)))
+
+
+def _quantities(point: int, role: str, rows: pd.DataFrame) -> Iterator[Quantity]:
+    is_again, is_done = rows.duplicated(["run", "client"]), rows["kind"] != FAILED
+    done = rows[is_done]
+    yield Quantity(point, _name(role, "first"), "s", rows["latency_s"].mask(is_again), rows)
+    yield Quantity(point, _name(role, "again"), "s", rows["latency_s"].where(is_again), rows)
+    yield Quantity(point, _name(role, "bytes"), "B", done["rx_bytes"] + done["tx_bytes"], done)
+    yield Quantity(point, _name(role, "resumed"), "1", done["kind"] == "resumed", done)
+    yield Quantity(point, _name(role, "success"), "1", is_done, rows)
+    failed = (rows["attempts"] - is_done.astype(int)).groupby(rows["run"]).sum(min_count=1)
+    yield Quantity(point, _name(role, "failed"), "1", failed, failed.index.to_frame())
+
+
+def classical_points(tables: Tables) -> dict[int, int]:
+    """For each point with post-quantum keys, the first one without them that is otherwise the same, if there is one."""
+    classical: dict[tuple[str, ...], int] = {}
+    others = {}
+    for point in tables.points:
+        rest = tuple(value for key, value in point.values.items() if key not in ALGORITHMS)
+        if any("ml-" in point.values.get(key, "") for key in ALGORITHMS):
+            others[point.number] = rest
+        else:
+            classical.setdefault(rest, point.number)
+    return {number: classical[rest] for number, rest in others.items() if rest in classical}
+
+
+def _table(tables: Tables, summary: pd.DataFrame) -> tuple[str, Table]:
+    """The title, and a row for each point and role that had handshakes or tried to."""
+    found, classical = by_quantity(summary), classical_points(tables)
+    all_rows = tables.handshakes.assign(role=roles_of(tables.handshakes["client"]))
+    roles = sorted(all_rows["role"].unique(), key=lambda role: (role in NO_DEVICES, role))
+    there = set(summary["quantity"])
+    columns = {head: shown for head, shown in COLUMNS.items() if any(_name(role, shown[0]) in there for role in roles)}
+
+    def cell(point: int, name: str, statistic: str) -> str:
+        own, usual = found.get((point, name)), found.get((classical.get(point, 0), name))
+        if own is None:
+            return ""
+        text = human(own[statistic], own["unit"])
+        return f"{text} ({own[statistic] / usual[statistic]:.1f}×)" if usual and usual[statistic] > 0 else text
+
+    named = ["role"] if any(roles) else []
+    has_failures = all_rows["attempts"].sum() > (all_rows["kind"] != FAILED).sum()
+    groups = dict(iter(all_rows.groupby(["point", "role"])))
+    rows = [[*tables.values[point], *[role] * len(named),
+             *(cell(point, _name(role, quantity), statistic) for quantity, statistic in columns.values()),
+             *(_failures(groups[point, role]) if has_failures else ())]
+            for point in points_in(summary) for role in roles if (point, role) in groups]
+    return TITLE + (COMPARED if classical else ""), Table(
+        [*tables.names, *named, *columns, *(FAILURES if has_failures else ())], rows, len(tables.keys) + len(named))
+
+
+def _failures(rows: pd.DataFrame) -> list[str]:
+    """The cells of FAILURES, over all repetitions."""
+    failed, clients = int((rows["kind"] == FAILED).sum()), len(rows.drop_duplicates(["run", "client"]))
+    return [f"{max(rows['attempts'].sum() - (len(rows) - failed), 0):,.0f}", f"{failed:,} of {clients:,}"]
+
+
+def print_summary(tables: Tables, summary: pd.DataFrame) -> None:
+    """Prints what handshakes cost, one row for each point and role; nothing without any."""
+    title, table = _table(tables, summary)
+    if table.rows:
+        print_table(title, table.head, table.rows, texts=("role",))
+
+
+def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+    """The same in the report."""
+    title, table = _table(tables, summary)
+    if table.rows:
+        yield Section("TLS handshakes", sentence(title), tables=[table])

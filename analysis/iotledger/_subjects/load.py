@@ -1,0 +1,166 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""load.csv: which cores, links, disks and queues were fullest."""
+
+from __future__ import annotations
+
+from typing import Any, Iterator, NamedTuple, Sequence
+
+import numpy as np
+import pandas as pd
+
+from .._base.text import human, percent
+from .._figures import figures
+from .._figures.report_figures import Figure, over_time, shortened, step_edges, title
+from .._figures.report_page import Section, Table
+from .._store.measures import KINDS
+from .._store.tables import Tables
+from . import events
+
+# What the kinds of load.csv are called, and to which family they belong.
+NAMES = {"cpu": "the CPU of {}", "thread": "a thread of {}", "disk": "the disk of {}", "sending": "the link from {}",
+         "receiving": "the link to {}", "trunk": "the link from {}", "inbox": "the inbox of {}",
+         "outbox": "the outbox of {}"}
+FAMILIES = {"core": ("cpu", "thread"), "link": ("sending", "receiving", "trunk"), "disk": ("disk",)}
+FULL = 0.9  # of the time busy; a wait grows as 1 / (1 - busy), so it is ten times the work there
+MOST_LINES = 5  # in the terminal
+
+
+class Use(NamedTuple):
+    """How full the things of one kind and role were in some time, such as the cores of the peers."""
+
+    kind: str
+    role: str
+    node: str  # that was the fullest for longest
+    busy: float  # mean share of the time, of the fullest in each sample
+    peak: float  # the greatest share in a sample
+    queue: str  # the node with the longest wait
+    wait: float  # [s]
+
+    @property
+    def name(self) -> str:
+        """`the CPU of peer1.org1`."""
+        return NAMES[self.kind].format(self.node or self.queue)
+
+
+def uses(rows: pd.DataFrame, spans: pd.DataFrame) -> list[Use]:
+    """What was used at one point, the fullest first.
+
+    @param spans `begin` and `end` [s] of what counts, by run; and `idle` [s], if work goes on after `end`. The sample
+           in which the work ends counts only until then, however long the run has waited afterwards
+    """
+    rows = rows.join(spans.assign(idle=spans.get("idle", spans["end"])), on="run", how="inner")
+    rows = rows.assign(weight=np.minimum(rows["time_s"], rows["end"]) - np.maximum(rows["begin_s"], rows["begin"]))
+    rows = rows[rows["weight"] > 0]
+    stretch = (rows["time_s"] - rows["begin_s"]) / (np.minimum(rows["time_s"], rows["idle"]) - rows["begin_s"])
+    rows = rows.assign(busy=np.minimum(rows["busy"] * stretch, 1.0))
+    length = float((spans["end"] - spans["begin"]).sum())
+    found = []
+    for (kind, role), own in rows.groupby(["kind", "role"]):
+        times = (own["busy"] * own["weight"]).groupby(own["node"]).sum()
+        longest = own.loc[own["wait_s"].idxmax()]
+        mean = times.sum() / length
+        peak = max([mean, *own.loc[own["time_s"] < own["idle"], "busy"]])  # the last sample may be of an instant
+        found.append(Use(kind, role, times.idxmax(), mean, peak, longest["queue"], longest["wait_s"]))
+    # A thread that waits for a core counts as busy: where the cores are full, they are the cause.
+    full = {use.role for use in found if use.kind == "cpu" and use.busy >= FULL}
+    return sorted((use for use in found if use.kind != "thread" or use.role not in full), key=lambda use: -use.busy)
+
+
+def fullest(found: Sequence[Use], family: str) -> Use | None:
+    """The fullest of a family of FAMILIES, if any was busy."""
+    return next((use for use in found if use.kind in FAMILIES[family] and use.busy > 0), None)
+
+
+def of_points(tables: Tables) -> dict[int, list[Use]]:
+    """What was used at each point, from the first to the last operation, message or transaction of each run."""
+    runs = tables.load.groupby(["point", "run"]).agg(begin=("begin_s", "min"), end=("time_s", "max")).astype(float)
+    told = [_spans(tables, name) for name in KINDS if name in tables and len(getattr(tables, name))]
+    if told:
+        spans = pd.concat(told).groupby(["point", "run"]).agg({"begin": "min", "end": "max"})
+        runs.update(spans[spans["end"] > spans["begin"]])
+    return {int(point): uses(rows, runs.loc[point]) for point, rows in tables.load.groupby("point")}
+
+
+def _spans(tables: Tables, name: str) -> pd.DataFrame:
+    """`begin` and `end` [s] of a table's work, by point and run. Waiting for what fails in the end is no work."""
+    kind, rows = KINDS[name], getattr(tables, name)
+    if name in tables.shares:  # the first and the last row may not be among those that were kept
+        return tables.whole(name).spans
+    ended = kind.ended(rows)
+    times = rows[["point", "run"]].assign(
+        begin=rows[kind.begin], end=ended.where(kind.is_good(rows) | ended.isna(), rows[kind.begin]))
+    return times.groupby(["point", "run"]).agg({"begin": "min", "end": "max"})
+
+
+def print_full(tables: Tables, _summary: pd.DataFrame) -> None:
+    """Names what was full, where anything was."""
+    full = [(point, found[0]) for point, found in of_points(tables).items() if found and found[0].busy >= FULL]
+    for point, use in full[:MOST_LINES]:
+        place = ", ".join(f"{name} {value}" for name, value in zip(tables.names, tables.values[point]))
+        print(f"bottleneck: {use.name} is busy {percent(use.busy)} of the time{place and f' ({place})'}")
+    if len(full) > MOST_LINES:
+        print(f"bottleneck: the report names those of {len(full) - MOST_LINES} more")
+
+
+def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
+    """The fullest core, link, disk and queue of each point, and the same over time."""
+    found = {point: own for point, own in of_points(tables).items() if own}
+    if not found:
+        return
+    families = [family for family in FAMILIES if any(fullest(own, family) for own in found.values())]
+    head = [*tables.names, "bottleneck", *(f"fullest {family}" for family in families), "longest queue"]
+    cells = [[*tables.values[point], own[0].name if own[0].busy >= FULL else "nothing is full",
+              *(_tell(fullest(own, family)) for family in families), _tell_queue(own)] for point, own in found.items()]
+    drawn = sorted(sorted(found, key=lambda point: -found[point][0].busy)[:len(figures.CURVE_COLOURS)])
+    labels = {point: tables.labels(pd.DataFrame({"point": drawn}))[point] or "run 1" for point in drawn}
+    yield Section(
+        "Bottlenecks",
+        f"How much of the time the fullest of each kind was busy while there was work, and the longest wait in any "
+        f"queue. From {percent(FULL)} on it is full. Over time: the first run"
+        f"{'' if len(found) == 1 else ' of each point' if len(drawn) == len(found) else ' of the fullest points'}. "
+        f"{tables.tell_clock()}".strip(),
+        dict(_over_time(tables, labels)), list(zip(labels.values(), figures.CURVE_COLOURS)) if len(drawn) > 1 else [],
+        tables=[Table(head, cells, len(head))])
+
+
+def _tell(use: Use | None) -> str:
+    return f"{use.name.removeprefix('the ')}: {percent(use.busy)}, at most {percent(use.peak)}" if use else ""
+
+
+def _tell_queue(found: Sequence[Use]) -> str:
+    use = max(found, key=lambda own: own.wait)
+    return f"{NAMES[use.kind].format(use.queue).removeprefix('the ')}: {human(use.wait, 's')}" if use.wait else ""
+
+
+def _over_time(tables: Tables, labels: dict[int, str]) -> Iterator[tuple[str, Figure]]:
+    first = tables.load[tables.load["run"] == tables.load.groupby("point")["run"].transform("min")]
+    first = first.assign(begin=tables.of_load(first, "begin_s"), end=tables.of_load(first, "time_s"))
+    shares: Figure = {"tickformat": "~%", "title": title("busy")}
+    waits: Figure = {"title": title("wait [s]")}
+    for name, kinds, column, node, vertical in (
+            ("Fullest core", FAMILIES["core"], "busy", "node", shares),
+            ("Fullest link", FAMILIES["link"], "busy", "node", shares),
+            ("Longest queue", tuple(NAMES), "wait_s", "queue", waits)):
+        rows = first[first["kind"].isin(kinds) & (first[column] > 0)]
+        data = [_curve(rows[rows["point"] == point], first[first["point"] == point], column, node, label, colour)
+                for (point, label), colour in zip(labels.items(), figures.CURVE_COLOURS)]
+        if len(rows):
+            yield (f"load-{name.split()[1]}", over_time(data, name, {**vertical, "rangemode": "tozero"},
+                                                        events.faults(tables) if len(labels) == 1 else ()))
+
+
+def _curve(rows: pd.DataFrame, run: pd.DataFrame, column: str, node: str, label: str, colour: str) -> Figure:
+    """The greatest value in each step of time. @param run all rows of the run, whose samples are the steps"""
+    edges = np.unique(run[["begin", "end"]].to_numpy())
+    edges = edges[step_edges(edges)]
+    values, names = np.zeros(len(edges)), np.full(len(edges), "", dtype=object)
+    row: Any
+    for row in rows.sort_values(column, kind="stable").itertuples():  # the greatest comes last
+        steps = slice(np.searchsorted(edges, row.begin, "right"), np.searchsorted(edges, row.end, "left") + 1)
+        values[steps], names[steps] = getattr(row, column), f"{row.kind} {getattr(row, node)}"
+    values[0], names[0] = values[1], names[1]
+    return {"type": "scatter", "mode": "lines", "x": shortened(edges), "y": shortened(values), "text": names.tolist(),
+            "name": label, "legendgroup": label, "line": {"shape": "vh", "color": colour, "width": 1.6},
+            "hovertemplate": "%{text}: %{y} at %{x}s<extra></extra>"}

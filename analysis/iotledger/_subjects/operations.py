@@ -1,0 +1,167 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""operations.csv: how long verifying keys and sending took, and what became of attacks."""
+
+from __future__ import annotations
+
+from typing import Any, Iterator, Sequence
+
+import pandas as pd
+from rich.text import Text
+
+from .._base.quantities import Quantity, has_intervals
+from .._base.text import human, interval, print_table
+from .._figures import figures, report_figures
+from .._figures.report_page import Card, Section, Table
+from .._store.measures import ANSWERED, ATTACKED, in_order, of_operations
+from .._store.tables import Tables, by_quantity, points_in
+
+CAUGHT, MISSED = "tampered-send-caught", "tampered-send-missed"  # events of wrong keys
+MEANINGS = {  # of operations, below the terminal's table; doc/protocols.rst has more
+    "register": "a device makes a pair of keys, and the broker tells the others the public one",
+    "topic-register": "the broker makes a pair of keys for a topic, and tells everyone the public one",
+    "topic-subscribe": "a device gets the private key of a topic",
+    "pubcheck": "a device makes sure that its copy of a public key is right",
+    "datasend": "a device encrypts data with such a key, and sends it to another device",
+    "topic-send": "a device encrypts data with such a key, and sends it to a topic's subscribers",
+}
+
+
+def quantities(tables: Tables) -> Iterator[Quantity]:
+    """What summary.csv says of operations."""
+    wrong_sends = tables.events[tables.events["event"].isin((CAUGHT, MISSED))]
+    for quantity in of_operations(tables.operations):
+        yield quantity
+        if quantity.name == "pubcheck.success":
+            sends = wrong_sends[wrong_sends["point"] == quantity.point]
+            yield Quantity(quantity.point, "pubcheck.caught", "1", sends["event"] == CAUGHT, sends)
+
+
+def latencies(tables: Tables) -> dict[str, pd.Series]:
+    """The latencies [s] of the operations that came to an answer, by kind."""
+    answered = tables.operations[tables.operations["outcome"].isin(ANSWERED)]
+    return {name: answered.loc[answered["operation"] == name, "latency_s"]
+            for name in in_order(answered["operation"])}
+
+
+def print_summary(tables: Tables, summary: pd.DataFrame) -> None:
+    """Prints mean latency with its 95 % confidence interval, and outcomes, at each point.
+
+    Where keys were wrong, also the share of sends with them that were caught.
+    """
+    ends = tables.whole("operations").ends
+    kinds, found, counts = in_order(ends["operation"]), by_quantity(summary), _outcome_counts(ends)
+    head = [*tables.names, *kinds]
+    rows = [[*tables.values[point], *(_cell(found, counts, point, kind) for kind in kinds)]
+            for point in points_in(summary)]
+    if (summary["quantity"] == "pubcheck.caught").any():
+        head.append("caught")
+        rows = [[*row, _caught_share(found, point)] for row, point in zip(rows, points_in(summary))]
+    print_table(f"mean latency{' ± 95 % confidence interval' * has_intervals(summary)} (operations)", head, rows)
+    for kind in kinds:
+        if kind in MEANINGS:
+            print(f"{kind}: {MEANINGS[kind]}")
+
+
+def _cell(found: dict, counts: pd.DataFrame, point: int, kind: str) -> str | Text:
+    outcomes = _outcomes_of(counts, point, kind)
+    row = found.get((point, f"{kind}.latency"))
+    if row is None:
+        return f"({outcomes})" if outcomes else ""
+    return Text.assemble(f"{interval(row['mean'], row['ci95'], row['unit'])} ",
+                         (f"({outcomes})", "dim"))
+
+
+def _outcome_counts(ends: pd.DataFrame) -> pd.DataFrame:
+    """How many operations of each kind ended how: rows point and operation, columns outcomes."""
+    return ends.groupby(["point", "operation", "outcome"])["count"].sum().unstack(fill_value=0)
+
+
+def _outcomes_of(counts: pd.DataFrame, point: int, operation: str) -> str:
+    """`20`, or `18 ok, 2 timeout` when not all went well."""
+    if (point, operation) not in counts.index:
+        return ""
+    row = counts.loc[(point, operation)]
+    found = {name: int(row[name]) for name in row.index if row[name]}
+    if set(found) == {"ok"}:
+        return str(found["ok"])
+    names = sorted(found, key=lambda name: (name != "ok", name))
+    return ", ".join(f"{found[name]} {name}" for name in names)
+
+
+def _caught_share(found: dict, point: int) -> str:
+    """`25 % of 40`: how many of the sends with a wrong key were caught; empty if there were none."""
+    row = found.get((point, "pubcheck.caught"))
+    return f"{100 * row['mean']:.3g} % of {int(row['count'])}" if row else ""
+
+
+def cards(tables: Tables) -> Iterator[Card]:
+    """How many operations there were, and how many failed: that a key was found to be wrong is an answer."""
+    ends = tables.whole("operations").ends
+    failed = ends.loc[~ends["outcome"].isin((*ANSWERED, *ATTACKED)), "count"].sum()
+    yield Card("operations", f"{ends['count'].sum():,}")
+    yield Card("failed", f"{failed:,}", failed > 0)
+
+
+def show_latency(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+    """Latencies and their parts: over the main swept key, or how they are distributed."""
+    frame = figures.layout(summary, tables.keys)
+    found = latencies(tables)
+    if not found:
+        yield Section(note="No operation came to an answer: there is no latency to show.")
+        return
+    bars = {name: figures.bars(summary, frame, name) for name in found}
+    every_bar = [bar for of_operation in bars.values() for bar in of_operation]
+    if frame.x_key is None:
+        yield Section("Latency", "How many operations took at most how long.",
+                      {"distribution": report_figures.distribution(found, "operations")},
+                      list(zip(found, figures.CURVE_COLOURS)))
+        parts = {"parts-all": report_figures.parts(every_bar, "Mean of each operation", frame.title)}
+    else:
+        yield Section("Latency", "Mean over the operations of all repetitions that came to an answer"
+                      + "; the band is the mean's 95 % confidence interval" * has_intervals(summary) + ".",
+                      {f"latency-{name}": report_figures.latency(summary, frame, name, "operations")
+                       for name in found},
+                      report_figures.curve_legend(summary, frame))
+        parts = {f"parts-{name}": report_figures.parts(of_operation, figures.title_of(name), frame.title)
+                 for name, of_operation in bars.items()}
+    yield Section("What the latency is made of",
+                  "Mean parts, which add up to the mean latency written above each bar.", parts,
+                  report_figures.part_legend(every_bar), has_switch=True, is_wide=bool(frame.curve_keys))
+
+
+def show_numbers(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+    """A table of all attacks, and one of each operation."""
+    ends = tables.whole("operations").ends
+    counts, found = _outcome_counts(ends), by_quantity(summary)
+    points = list(points_in(summary))
+    kinds = in_order(ends["operation"])
+    attacks = [kind for kind in kinds if ends.loc[ends["operation"] == kind, "outcome"].isin(ATTACKED).all()]
+    shown = []
+    if attacks:
+        rows = [[*tables.values[point], *(_outcomes_of(counts, point, attack) for attack in attacks)]
+                for point in points]
+        shown.append(Table([*tables.names, *attacks], rows, len(tables.keys), heading="Attacks"))
+    for kind in (kind for kind in kinds if kind not in attacks):
+        head = [*tables.names, "mean latency", "p50", "p95", "p99", "max", "bytes", "success",
+                "operations"]
+        rows = [[*tables.values[point], *_numbers(found, point, kind), _outcomes_of(counts, point, kind)]
+                for point in points]
+        if kind == "pubcheck" and (summary["quantity"] == "pubcheck.caught").any():
+            head.append("wrong keys caught")
+            rows = [[*row, _caught_share(found, point)] for row, point in zip(rows, points)]
+        shown.append(Table(head, rows, len(tables.keys), heading=figures.title_of(kind)))
+    yield Section("In numbers", f"Latency: mean{' ± half the 95 % confidence interval' * has_intervals(summary)}, "
+                  "percentiles over all operations that came to an answer.", tables=shown)
+
+
+def _numbers(found: dict[tuple[int, str], dict[str, Any]], point: int, kind: str) -> Sequence[str]:
+    """Cells of latency, size and success."""
+    latency, size, success = (found.get((point, f"{kind}.{quantity}"))
+                              for quantity in ("latency", "bytes", "success"))
+    return [*([interval(latency["mean"], latency["ci95"], "s"),
+               *(human(latency[column], "s") for column in ("p50", "p95", "p99", "max"))]
+              if latency else [""] * 5),
+            human(size["mean"], "B") if size else "",
+            f"{100 * success['mean']:.4g} %" if success else ""]

@@ -1,0 +1,76 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""What crashes and links that go down cost telemetry, from events.csv: messages lost, why, and for how long."""
+
+from __future__ import annotations
+
+from typing import Any, Iterator, Mapping
+
+import pandas as pd
+
+from .._base.quantities import Quantity
+from .._base.text import human, print_table
+from .._figures.report_page import Section, Table, sentence
+from .._store.tables import Tables, by_quantity, points_in
+
+LOST = "telemetry-lost"  # its detail is a count and a cause
+HEARD = "telemetry-heard"  # its detail begins with seconds, or with `never`
+CAUSE = "outage.lost."  # in front of the quantity of each cause
+TITLE = ("outages: messages lost in a run, once for each subscriber, and the time from the end of an outage "
+         "until all publishers were heard again")
+COLUMNS = ("lost", "why", "all heard again after")
+
+
+def quantities(tables: Tables) -> Iterator[Quantity]:
+    """What summary.csv says of outages: losses have a value for each run, the others one for each outage."""
+    for point, own in tables.events[tables.events["event"].isin((LOST, HEARD))].groupby("point"):
+        first, _, rest = (words for _, words in own["detail"].str.partition(" ").items())
+        numbers = pd.to_numeric(first, errors="coerce")
+        is_lost = own["event"] == LOST
+        counts = numbers.where(is_lost, 0)
+        lost = counts.groupby(own["run"]).sum()
+        runs = lost.index.to_frame()
+        yield Quantity(point, "outage.lost", "1", lost, runs)
+        for cause in sorted(rest[is_lost].unique()):
+            yield Quantity(point, CAUSE + cause.replace(" ", "-"), "1",
+                           counts.where(rest == cause, 0).groupby(own["run"]).sum(), runs)
+        yield Quantity(point, "outage.heard", "s", numbers[~is_lost], own[~is_lost])
+        yield Quantity(point, "outage.recovered", "1", numbers[~is_lost].notna(), own[~is_lost])
+
+
+def rows_of(tables: Tables, summary: pd.DataFrame) -> list[list[str]]:
+    """A row of cells for each point that had an outage."""
+    found = by_quantity(summary)
+    causes = summary[summary["quantity"].str.startswith(CAUSE)].sort_values("mean", ascending=False, kind="stable")
+    return [[*tables.values[point], _count(found[point, "outage.lost"]["mean"]),
+             ", ".join(f"{_count(row.mean)} {row.quantity.removeprefix(CAUSE).replace('-', ' ')}"
+                       for row in causes[causes["point"] == point].itertuples()),
+             _heard(found.get((point, "outage.heard")), found.get((point, "outage.recovered")))]
+            for point in points_in(summary) if (point, "outage.lost") in found]
+
+
+def _count(mean: float) -> str:
+    return f"{mean:,.1f}".removesuffix(".0")
+
+
+def _heard(times: Mapping[str, Any] | None, recovered: Mapping[str, Any] | None) -> str:
+    """The mean time, with the longest if they differ, and how often it never came to that."""
+    if times is None or recovered is None:
+        return "never" if recovered else ""
+    mean, longest = human(times["mean"], "s"), human(times["max"], "s")
+    never = recovered["count"] - times["count"]
+    notes = [f"up to {longest}"] * (longest != mean) + [f"{never} of {recovered['count']} never"] * (never > 0)
+    return f"{mean} ({'; '.join(notes)})" if notes else mean
+
+
+def print_outages(tables: Tables, summary: pd.DataFrame) -> None:
+    """Prints what outages cost, one row a point; nothing without one."""
+    if rows := rows_of(tables, summary):
+        print_table(TITLE, [*tables.names, *COLUMNS], rows, texts=("why",))
+
+
+def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+    """The same in the report."""
+    if rows := rows_of(tables, summary):
+        yield Section("Outages", sentence(TITLE), tables=[Table([*tables.names, *COLUMNS], rows, len(tables.keys) + 2)])

@@ -1,0 +1,170 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""How long the clients of a broker take to be served again after its outage, from events.csv.
+
+An outage lasts while the broker has crashed or its link is down. A client is served when it has its CONNACK.
+"""
+
+from __future__ import annotations
+
+import math
+import re
+from typing import Any, Iterator, Mapping
+
+import numpy as np
+import pandas as pd
+
+from .._base.quantities import Quantity
+from .._base.text import human, print_table
+from .._figures import figures, report_figures
+from .._figures.report_page import Section, Table, sentence
+from .._store.tables import Tables, by_quantity, points_in, roles_of
+
+BROKER = r"broker\d*"
+FIRST_BROKER = "broker"  # the bridges of the others are its clients, and it is nobody's
+FAULTS = {"crash": 1, "link-down": 1, "restart": -1, "link-down-ended": -1}  # what each adds to those under way
+LOST, RESTORED = "connection-lost", "connection-restored"  # their details begin with the other end
+OVERFLOW = "backlog-overflow"  # its detail begins with a count
+LONGEST_BACKOFF = 120.0  # [s] of TCP: a link that has been up for longer ends no more connections
+CLIENTS = r"reconnect\.(?:(.+)\.)?clients"  # the quantity of all clients, or of those of a role
+MAX_CURVES = 8
+TITLE = "reconnects: the time from the end of a broker's outage until its clients had their CONNACK again"
+COLUMNS = ("clients", "half served after", "95 % after", "the last after", "dropped by the backlog")
+
+
+def waits(events: pd.DataFrame) -> pd.DataFrame:
+    """A row for each outage of a broker and each client that lost its connection by it.
+
+    @param events of one run
+    @return `ended`: when the outage did [s]; `wait`: from then until the client was served [s], no number for never;
+        `node`: the client
+    """
+    faults = events[events["event"].isin(FAULTS)]
+    found = [pd.DataFrame({"ended": [], "wait": [], "node": []})]
+    for broker, own in faults.groupby(faults["node"].astype(str).str.extract(f"^({BROKER})$", expand=False)):
+        gaps = _gaps(events, str(broker))
+        for ended, horizon in _outages(own):
+            hit = gaps[(gaps["lost"] < horizon) & ~(gaps["restored"] < ended)].drop_duplicates("node")
+            found.append(pd.DataFrame({"ended": ended, "wait": hit["restored"] - ended, "node": hit["node"]}))
+    return pd.concat(found, ignore_index=True)
+
+
+def _outages(faults: pd.DataFrame) -> list[tuple[float, float]]:
+    """When each outage of a node ended [s], and until when a lost connection is its fault."""
+    outages: list[tuple[float, float]] = []
+    depth, has_crashed = 0, False
+    for time, event in zip(faults["time_s"], faults["event"]):
+        if depth == 0 and outages:
+            outages[-1] = outages[-1][0], min(outages[-1][1], time)
+        has_crashed = event == "crash" or has_crashed and depth > 0
+        depth += FAULTS[event]
+        if depth == 0:
+            outages.append((time, math.inf if has_crashed else time + LONGEST_BACKOFF))
+    return outages
+
+
+def _gaps(events: pd.DataFrame, broker: str) -> pd.DataFrame:
+    """When each client `lost` its connection to a broker, and when it was `restored`, in order of time."""
+    rows = events[events["event"].isin((LOST, RESTORED))].astype({"node": str, "detail": str})
+    rows = rows[rows["detail"].str.match(f"{broker}(:|$)") & (rows["node"] != FIRST_BROKER)]
+    gaps = pd.DataFrame({"node": rows["node"], "lost": rows["time_s"],
+                         "restored": rows.groupby("node")["time_s"].shift(-1)})
+    return gaps[rows["event"] == LOST]
+
+
+def _of_points(tables: Tables) -> Iterator[tuple[int, pd.DataFrame, pd.DataFrame]]:
+    """The points at which clients lost a broker by an outage: their events, and `waits` with the `run`."""
+    faults = tables.events[tables.events["event"].isin(FAULTS)]
+    for point in points_in(faults[faults["node"].astype(str).str.fullmatch(BROKER)]):
+        events = tables.events[tables.events["point"] == point]
+        rows = pd.concat([waits(own).assign(run=run) for run, own in events.groupby("run")], ignore_index=True)
+        if len(rows):
+            yield point, events, rows
+
+
+def quantities(tables: Tables) -> Iterator[Quantity]:
+    """What summary.csv says of reconnects. Outages of several brokers that end together count as one."""
+    for point, events, rows in _of_points(tables):
+        yield from _of_clients(point, "reconnect", rows)
+        told = events[events["event"] == OVERFLOW]
+        counts = pd.Series([int(detail.split()[0]) for detail in told["detail"]], told["run"], dtype=int)
+        dropped = counts.groupby(level=0).sum().reindex(rows["run"].unique(), fill_value=0).rename_axis("run")
+        yield Quantity(point, "reconnect.dropped", "1", dropped, dropped.index.to_frame())
+        roles = roles_of(rows["node"])
+        for role, own in rows.groupby(roles) if roles.nunique() > 1 else ():
+            yield from _of_clients(point, f"reconnect.{role}", own)
+
+
+def _of_clients(point: int, name: str, rows: pd.DataFrame) -> Iterator[Quantity]:
+    yield Quantity(point, f"{name}.wait", "s", rows["wait"], rows)
+    yield Quantity(point, f"{name}.success", "1", rows["wait"].notna(), rows)
+    storms = rows.groupby(["run", "ended"])["wait"].agg(["size", "count", "max"]).reset_index()
+    yield Quantity(point, f"{name}.clients", "1", storms["size"], storms)
+    yield Quantity(point, f"{name}.last", "s", storms["max"].where(storms["count"] == storms["size"]), storms)
+
+
+def _cells(found: Mapping[tuple[int, str], Mapping[str, Any]], point: int, name: str = "reconnect") -> list[str]:
+    """The COLUMNS of a point. @param found the summary, `by_quantity` @param name in front of the quantities"""
+    wait, last = found.get((point, f"{name}.wait")), found.get((point, f"{name}.last"))
+    asked = found[point, f"{name}.success"]["count"]
+    missing = asked - (wait["count"] if wait else 0)
+    if missing or not wait or not last:  # Percentiles of the others would be too good.
+        times = ["", "", f"{missing:,} of {asked:,} not in the run"]
+    else:
+        mean, longest = human(last["mean"], "s"), human(last["max"], "s")
+        times = [human(wait["p50"], "s"), human(wait["p95"], "s"),
+                 mean if mean == longest else f"{mean} (up to {longest})"]
+    clients, dropped = found[point, f"{name}.clients"], found.get((point, f"{name}.dropped"))
+    return [f"{clients['mean']:,.0f}", *times, f"{dropped['mean']:,.0f}" if dropped else ""]
+
+
+def rows_of(tables: Tables, summary: pd.DataFrame) -> list[list[str]]:
+    """A row of cells for each point at which clients lost a broker."""
+    found = by_quantity(summary)
+    return [[*tables.values[point], *_cells(found, point)]
+            for point in points_in(summary) if (point, "reconnect.clients") in found]
+
+
+def _table(tables: Tables, summary: pd.DataFrame) -> Table:
+    """The same, with a further row for each role where the clients have several."""
+    found = by_quantity(summary)
+    named = [(point, match[1] or "") for point, name in found if (match := re.fullmatch(CLIENTS, name))
+             if (point, "reconnect.clients") in found and (point, f"{name.removesuffix('clients')}success") in found]
+    if not any(role for _, role in named):
+        return Table([*tables.names, *COLUMNS], rows_of(tables, summary), len(tables.keys))
+    return Table([*tables.names, "role", *COLUMNS],
+                 [[*tables.values[point], role or "all", *_cells(found, point, f"reconnect.{role}".rstrip("."))]
+                  for point, role in named], len(tables.keys) + 1)
+
+
+def print_reconnects(tables: Tables, summary: pd.DataFrame) -> None:
+    """Prints how long the clients took, by point and role; nothing without an outage of a broker."""
+    if (table := _table(tables, summary)).rows:
+        print_table(TITLE, table.head, table.rows, texts=("role",))
+
+
+def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+    """The same in the report, with how many were served when."""
+    if not (table := _table(tables, summary)).rows:
+        return
+    labels = tables.labels(summary)
+    served = {labels[point]: own["wait"] for point, _, own in _of_points(tables)}
+    colours = figures.colours_of(served) if len(served) <= MAX_CURVES else {}
+    curves = [_curve(label, served[label], colour) for label, colour in colours.items()]
+    figure = report_figures.over_time(curves, "Clients served after the outage", {
+        "range": [0, 101], "title": report_figures.title("clients [%]")})
+    yield Section("Reconnects", sentence(TITLE), {"reconnects": figure} if curves else None,
+                  list(colours.items()) if len(curves) > 1 else (), is_wide=True,
+                  tables=[table])
+
+
+def _curve(label: str, wait: pd.Series, colour: str) -> report_figures.Figure:
+    """The share of the clients that were served, over time."""
+    times = np.sort(wait.dropna().to_numpy())
+    shown = np.unique(np.linspace(0, len(times) - 1, min(len(times), figures.MAX_STEPS)).round().astype(int))
+    return {"type": "scatter", "mode": "lines", "name": label, "legendgroup": label,
+            "x": report_figures.shortened([0, *times[shown]]),
+            "y": report_figures.shortened([0, *(100 * (shown + 1) / len(wait))]),
+            "line": {"shape": "hv", "color": colour, "width": 1.8},
+            "hovertemplate": "%{y} % after %{x} s<extra></extra>"}
