@@ -13,11 +13,11 @@ from types import ModuleType
 _MODULES = {  # by the package that they are in now
     "_base": "blame described interrupts places points progress quantities text traces",
     "_store": "columns folders idle_samples inputs manifest measures mentions modules parquet records relocation "
-              "stored tables whole",
+              "stored whole",
     "_figures": "chart chart_drawing figures plots report_figures report_page",
     "_subjects": "attacks balance blocks conflicts course deliveries devices energy events failover failures guests "
                  "handshakes load operations outages outcomes publishes reconnects requests resources rounds sequence "
-                 "slowest streams telemetry transactions",
+                 "slowest streams tables telemetry transactions",
     "_results": "merge report result summary",
     "_parts": "answers chaincode listeners mistakes node own_code parts script_objects tasks values verifier world",
     "_runs": "block_export executors key_places ledger_library partition_processes partition_ranks partition_tables "

@@ -15,7 +15,7 @@ import yaml
 from iotledger._results import merge, report
 from iotledger._runs import sweeps
 from iotledger._store import manifest
-from iotledger._store.tables import Tables
+from iotledger._subjects.tables import Tables
 
 RUN_POINT = "fake_point:run_point"
 HERE = str(Path(__file__).resolve().parent)

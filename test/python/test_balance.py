@@ -13,9 +13,9 @@ from iotledger import cli
 from iotledger._find import limit_condition
 from iotledger._find.limit_outcome import Outcome
 from iotledger._results import merge
-from iotledger._store.tables import Tables
+from iotledger._subjects.tables import Tables
 from iotledger._subjects import failures
-from iotledger._subjects.balance import show
+from iotledger._subjects.balance import Balance
 
 from random_scenarios import balance, trial
 
@@ -375,7 +375,7 @@ def test_a_group_whose_only_message_has_just_left_has_no_loss_figure(others, sec
 
     waiting = counts(result, "group", "outcome", "cause")["alarm", "in-flight", ""]
     assert "balance.alarm.loss" not in set(result.summary["quantity"])
-    assert next(show(Tables(result.folder), None)).tables[0].rows[0] == ["alarm", "0", "0", str(waiting), "0", "–"]
+    assert next(Balance().show(Tables(result.folder), None)).tables[0].rows[0] == ["alarm", "0", "0", str(waiting), "0", "–"]
     assert holds(result, "loss < 1%") and holds(result, "p95 latency < 1s") and not holds(result, "alarm loss < 1%")
 
 

@@ -23,7 +23,7 @@ from iotledger import cli
 from iotledger._base.points import Point
 from iotledger._bench import bench, bench_answer, bench_ledger, bench_scale
 from iotledger._results.result import Result
-from iotledger._store.tables import Tables
+from iotledger._subjects.tables import Tables
 from iotledger._subjects import failures
 
 # The command line with the fake simulator, in a process of its own. It heeds interrupts, which a shell

@@ -18,7 +18,7 @@ from iotledger._compare.ratios import Mean
 from iotledger._results import report
 from iotledger._store import parquet
 from iotledger._store.manifest import ResultError
-from iotledger._store.tables import Tables
+from iotledger._subjects.tables import Tables
 
 RELEASED = sorted((Path(__file__).resolve().parents[1] / "released").glob("*/stored.tar.xz"))
 LATENCY = "sensor.publish.latency"

@@ -12,7 +12,7 @@ import iotledger as il
 import pytest
 from iotledger._figures import report_page
 from iotledger._results import summary
-from iotledger._store.tables import Tables
+from iotledger._subjects.tables import Tables
 from iotledger._subjects import conflicts
 
 ONE_PEER = {"organizations": [{"name": "Org1", "peers": 1}], "orderers": 1}  # no endorser lags behind another

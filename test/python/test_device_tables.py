@@ -10,7 +10,8 @@ import re
 import pytest
 from fake_results import published, write_run, write_sweep
 from iotledger._results import report, summary
-from iotledger._store import parquet, tables
+from iotledger._store import parquet
+from iotledger._subjects import tables
 from iotledger._store.manifest import ResultError
 from iotledger._subjects import failures
 from pandas.testing import assert_frame_equal

@@ -5,8 +5,8 @@
 
 import pytest
 from iotledger._base.points import Point
-from iotledger._store.measures import REQUEST_STEPS
-from iotledger._store.tables import Tables
+from iotledger._subjects.requests import REQUEST_STEPS
+from iotledger._subjects.tables import Tables
 from iotledger._subjects import failures
 
 HEADS = {"telemetry": "publisher,sent_s,latency_s,outcome",

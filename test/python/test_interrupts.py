@@ -12,7 +12,8 @@ from fake_results import published, write_sweep
 from iotledger import cli
 from iotledger._base import interrupts
 from iotledger._results import merge
-from iotledger._store import columns, parquet, tables
+from iotledger._store import columns, parquet
+from iotledger._subjects import tables
 
 
 class Interrupted(io.BytesIO):

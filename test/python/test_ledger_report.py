@@ -16,7 +16,7 @@ from iotledger._base import traces
 from iotledger._figures import report_page
 from iotledger._results import merge, report
 from iotledger._results.result import Result
-from iotledger._store.tables import Tables
+from iotledger._subjects.tables import Tables
 from test_report import Page, page_of
 
 SWEPT = """

@@ -6,7 +6,7 @@
 import iotledger as il
 import pandas as pd
 import pytest
-from iotledger._store.tables import Tables
+from iotledger._subjects.tables import Tables
 from iotledger._subjects import load
 from random_scenarios.results import find_faults
 from test_own_code import command

@@ -17,7 +17,7 @@ import pytest
 from iotledger import _core
 from iotledger._base import points
 from iotledger._parts import values
-from iotledger._store.tables import Tables
+from iotledger._subjects.tables import Tables
 from iotledger._subjects import resources
 
 DAY = 86400

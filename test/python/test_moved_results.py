@@ -17,7 +17,7 @@ from iotledger import cli
 from iotledger._results import merge, report
 from iotledger._runs import sweeps
 from iotledger._store import inputs, manifest
-from iotledger._store.tables import Tables
+from iotledger._subjects.tables import Tables
 
 ROOT = Path(__file__).resolve().parents[2]
 pytestmark = pytest.mark.filterwarnings("error::UserWarning")  # such as that runs are of another build

@@ -9,7 +9,7 @@ import pandas
 import pytest
 from iotledger._base.points import Point
 from iotledger._results import report
-from iotledger._store.tables import Tables
+from iotledger._subjects.tables import Tables
 
 POINTS = [Point(number, {"mqtt.qos": str(number - 1)}, f"000{number}", "") for number in (1, 2, 3)]
 TELEMETRY = "point,run,publisher,receiver,topic,qos,bytes,sent_s,received_s,latency_s,outcome\n" + "".join(

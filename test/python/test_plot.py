@@ -18,7 +18,7 @@ import pytest
 from fake_results import published, write_run, write_sweep
 from iotledger._results import report
 from iotledger._results.result import Result
-from iotledger._store.tables import Tables
+from iotledger._subjects.tables import Tables
 from matplotlib.backends.backend_pdf import PdfPages
 from matplotlib.figure import Figure
 

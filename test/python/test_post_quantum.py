@@ -15,7 +15,7 @@ import yaml
 from iotledger import cli
 from iotledger._base.points import Point
 from iotledger._results import summary
-from iotledger._store.tables import Tables
+from iotledger._subjects.tables import Tables
 from iotledger._subjects import handshakes
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -188,7 +188,7 @@ def test_the_table_compares_with_the_classical_point_of_the_same_link(tmp_path, 
         f"{point},1,a,full,{first},{size},100\n{point},1,a,full,{again},{size},100\n"
         for point, first, again, size in ((1, 2, 9, 500), (2, 1, 3, 100), (3, 3, 8, 500), (4, 2, 2, 100))))
     tables = Tables(tmp_path, points)
-    handshakes.print_summary(tables, summary.summarise(tables))
+    handshakes.Handshakes().print_summary(tables, summary.summarise(tables))
     rows = [re.split(r"\s*│\s*", line)[3:-1] for line in capsys.readouterr().out.splitlines() if "│" in line]
     assert rows == [["600 B (3.0×)", "2.00 s (2.0×)", "9.00 s (3.0×)"], ["200 B", "1.00 s", "3.00 s"],
                     ["600 B (3.0×)", "3.00 s (1.5×)", "8.00 s (4.0×)"], ["200 B", "2.00 s", "2.00 s"]]

@@ -11,7 +11,7 @@ import pytest
 import yaml
 from iotledger import cli
 from iotledger._results import summary
-from iotledger._store import tables
+from iotledger._subjects import tables
 from test_doc import load
 
 ROOT = Path(__file__).resolve().parents[2]

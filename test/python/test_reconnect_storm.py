@@ -13,7 +13,7 @@ from iotledger._base.points import Point
 from iotledger._results import report
 from iotledger._subjects import reconnects
 from iotledger.reproduce import storm
-from iotledger._store.tables import Tables
+from iotledger._subjects.tables import Tables
 
 DELAY = 0.005  # [s] of every client's link
 BACK = 1 + 5 * DELAY  # [s] the reset, mqtt.reconnectDelay, SYN and its answer, CONNECT and CONNACK

@@ -18,7 +18,7 @@ from iotledger._base import points
 from iotledger._base.text import with_prefix
 from iotledger._figures import figures, report_figures, report_page
 from iotledger._results import merge, report, summary
-from iotledger._store.tables import Tables
+from iotledger._subjects.tables import Tables
 from iotledger._subjects import resources
 
 

@@ -11,7 +11,8 @@ import pytest
 from iotledger._base.points import Point
 from iotledger._figures import figures, report_figures
 from iotledger._results import report, summary
-from iotledger._store.tables import REQUEST_STEPS, Tables
+from iotledger._subjects.requests import REQUEST_STEPS
+from iotledger._subjects.tables import Tables
 
 COUNT = len(REQUEST_STEPS)
 TOTAL = COUNT * (COUNT + 1) / 2  # [s] of steps that take 1, 2, … s

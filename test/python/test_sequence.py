@@ -13,7 +13,7 @@ import iotledger as il
 import pandas as pd
 import pytest
 from iotledger._base import points
-from iotledger._store.tables import Tables
+from iotledger._subjects.tables import Tables
 from iotledger._subjects import sequence
 from test_pcap import quickstart, same_rows, tshark
 

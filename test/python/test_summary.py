@@ -15,8 +15,8 @@ import pytest
 from fake_sweep import fake, swept_once  # noqa: F401
 from iotledger._base import quantities, text
 from iotledger._results import report, summary
-from iotledger._store import tables
-from iotledger._store.tables import Tables
+from iotledger._subjects import tables
+from iotledger._subjects.tables import Tables
 from iotledger._subjects import failures, operations
 
 HEAD = ("point,run,operation,source,target,start_s,end_s,devices,latency_s,outcome,keygen_s,crypto_s,"
@@ -214,7 +214,7 @@ def test_table_shows_the_share_of_wrong_keys_caught(tmp_path, capsys):
     rows = [(1, 1.0, "mismatch"), (1, 2.0, "ok"), (1, 2.0, "mismatch")]
     write_events(tmp_path, [(1, 1, "tampered-send-caught")] * 2 + [(1, 1, "tampered-send-missed")])
     found = summarise(tmp_path, rows).reset_index()
-    operations.print_summary(Tables(tmp_path), found)
+    operations.Operations().print_summary(Tables(tmp_path), found)
     assert "66.7 % of 3" in capsys.readouterr().out
 
 
@@ -226,7 +226,7 @@ def test_attacks_are_accepted_or_refused_and_take_no_time(tmp_path, capsys):
     by_name = found.set_index("quantity")
     assert by_name.loc["replay.refused", "mean"] == pytest.approx(2 / 3)
     assert [name for name in by_name.index if name.startswith("replay.")] == ["replay.refused"]
-    operations.print_summary(Tables(tmp_path), found)
+    operations.Operations().print_summary(Tables(tmp_path), found)
     assert "1 accepted, 2 refused" in capsys.readouterr().out
 
 
@@ -284,6 +284,6 @@ def test_a_count_has_no_decimals():
 def test_table_shows_outcomes_when_not_all_went_well(tmp_path, capsys):
     rows = [(1, 1.0, "ok"), (1, 2.0, "ok"), (1, 60.0, "timeout")]
     found = summarise(tmp_path, rows).reset_index()
-    operations.print_summary(Tables(tmp_path), found)
+    operations.Operations().print_summary(Tables(tmp_path), found)
     shown = capsys.readouterr().out
     assert "1.50 s (2 ok, 1 timeout)" in shown

@@ -10,7 +10,7 @@ import pandas
 import pytest
 from iotledger._base.points import Point
 from iotledger._results import report
-from iotledger._store.tables import Tables
+from iotledger._subjects.tables import Tables
 
 HEAD = "point,run,publisher,receiver,topic,qos,bytes,sent_s,received_s,latency_s,outcome\n"
 POINTS = [Point(1, {"network.link.loss": "0"}, "0001", ""), Point(2, {"network.link.loss": "0.1"}, "0002", "")]

@@ -6,7 +6,7 @@
 import iotledger as il
 import pytest
 from iotledger._results import summary
-from iotledger._store import tables
+from iotledger._subjects import tables
 from iotledger._subjects import energy
 
 BOARD = {"profile": "esp32", "power": {"idle": "30uW", "busy": "10mW"}}

@@ -11,12 +11,9 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any, Mapping, NamedTuple, Sequence
 
-import pandas as pd
 from markupsafe import Markup
 
-from .._base.text import human, noun
-from .._store.tables import Tables
-from .figures import spoken
+from .._base.text import noun
 
 PLOTLY = Path(__file__).with_name("plotly") / "plotly-basic.min.js"
 MAX_ROWS = 2000  # of the table of all quantities; the rest is in summary.csv
@@ -97,23 +94,3 @@ def plotly() -> str:
 def sentence(title: str) -> str:
     """A title of the terminal as a sentence."""
     return f"{title[:1].upper()}{title[1:]}."
-
-
-def name_first_run(tables: Tables, rows: pd.DataFrame) -> str:
-    """A sentence that names the run of `Tables.of_first_run`, if some rows are of several."""
-    if rows.empty or rows["point"].nunique() == 1 and rows["run"].nunique() == 1:
-        return ""
-    values = tables.values[tables.first_run[0]]
-    place = ", ".join(f"{spoken(name)} {value}" for name, value in zip(tables.names, values))
-    return f"Over time: run {tables.first_run[1]}{f' with {place}' if place else ''}. "
-
-
-def all_quantities(tables: Tables, summary: pd.DataFrame) -> Table:
-    """The summary itself, folded away."""
-    columns = ("mean", "ci95", "p50", "p95", "p99", "max")
-    rows = [[row["point"], *tables.values[row["point"]], row["quantity"],
-             *(human(row[column], row["unit"]) for column in columns), row["count"]]
-            for row in summary.head(MAX_ROWS).to_dict("records")]
-    more = "" if len(rows) == len(summary) else f" (first {MAX_ROWS}; all are in summary.csv)"
-    return Table(["point", *tables.names, "quantity", "mean", "± ci95", *columns[2:], "count"], rows,
-                 heading=f"All quantities{more}", is_folded=True)

@@ -13,7 +13,7 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from .._store.measures import is_pending
-from .._store.tables import Tables
+from .._subjects.tables import Tables
 
 BRIEF = 1.0  # [s] for which any message may be in flight
 CHANCE = 4  # standard deviations of a Poisson count, by which a backlog has to rise

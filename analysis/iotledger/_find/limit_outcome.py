@@ -14,15 +14,12 @@ import numpy as np
 import pandas as pd
 
 from .._results import summary
-from .._store.measures import ATTACKED, KINDS, OK, is_pending
-from .._store.tables import Tables
+from .._store.measures import ATTACKED, OK, is_pending
+from .._subjects.tables import Tables
 from .._subjects import balance, load
 from .._subjects.failures import PREPARING
 from . import limit_backlog
 
-GROUPS = {"operations": "operation", "transactions": "round", "publishes": "group",
-          "deliveries": "group"}  # columns that name flows
-NAMES = {"requests": "request", "streams": "stream"}  # of the other tables' flows, as the summary has them
 ACKS = ".publish"  # after the name of a group whose deliveries are a flow too
 SETTLING = 0.2  # of a flow's time, in which its queues fill
 GROWING = 0.01  # [s/s] by which latency rises if a queue gets 1 % more than it serves
@@ -121,8 +118,8 @@ class Outcome:
         return bool(end - flow.rows["begin"].min() <= OVERDUE)
 
     def _flows(self) -> Iterator[Flow]:
-        for table, kind in KINDS.items():
-            rows = getattr(self.tables, table) if table in self.tables else ()
+        for kind in self.tables.activities:
+            table, rows = kind.name, self.tables.rows(kind)
             if not len(rows):
                 continue
             pending = rows[is_pending(rows)]
@@ -133,12 +130,12 @@ class Outcome:
                 rows = _without_pending(rows)
             rows = rows.assign(begin=rows[kind.begin], good=kind.is_good(rows))
             rows["answered"] = rows["good"] | (rows["committed_s"].notna() if table == "transactions" else False)
-            for name, own in rows.groupby(GROUPS[table], sort=False) if table in GROUPS else [(table, rows)]:
-                own_ages = ages[pending[GROUPS[table]] == name] if table in GROUPS else ages
+            for name, own in kind.flows(rows):
+                own_ages = ages[pending[kind.group] == name] if kind.group else ages
                 if table == "publishes" and (self.tables.deliveries["group"] == name).any():
                     name += ACKS
-                yield Flow(name if table in GROUPS else NAMES.get(table, table), table, own,
-                           self.tables.shares.get(table, 1.0), own_ages)
+                yield Flow(name if kind.group else kind.prefix, table, own, self.tables.shares.get(table, 1.0),
+                           own_ages)
 
     def losses(self, flows: list[Flow], subject: str) -> list[float]:
         """The share that failed of each flow. Of MQTT messages it is the message balance's.

@@ -17,7 +17,7 @@ from .._base.progress import Progress
 from .._base.text import human, percent
 from .._runs import sweeps
 from .._store import manifest
-from .._store.tables import Tables
+from .._subjects.tables import Tables
 from .._subjects.failures import groups_of
 from . import limit_condition, limit_cost, limit_length
 from .limit_condition import Clause

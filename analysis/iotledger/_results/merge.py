@@ -21,7 +21,7 @@ from .._store.inputs import Inputs
 from .._store.manifest import ResultError
 
 if TYPE_CHECKING:
-    from .._store.tables import Tables
+    from .._subjects.tables import Tables
 
 TABLES = ("operations.csv", "telemetry.csv", "requests.csv", "streams.csv", "transactions.csv", "blocks.csv",
           "resources.csv", "events.csv", "caliper.csv", "messages.csv", "publishes.csv", "devices.csv",

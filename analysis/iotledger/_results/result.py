@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
     from matplotlib.figure import Figure
 
-    from .._store.tables import Tables
+    from .._subjects.tables import Tables
 
 
 class Result:
@@ -271,7 +271,7 @@ class Result:
 
     def _tables(self) -> Tables:
         """The tables as a summary reads them. @throws ResultError if one is not as it was written"""
-        from .._store.tables import Tables
+        from .._subjects.tables import Tables
         from . import merge
 
         for name, written in self.manifest["files"].items():

@@ -150,29 +150,13 @@ from .._base.points import cells
 from .._base.quantities import COLUMNS, Quantity, describe
 from .._store.idle_samples import SAMPLES, Repeated
 from .._store.records import INFIX
-from .._store.tables import Tables
 from .._store.whole import Moments
-from .._subjects import (balance, blocks, deliveries, devices, energy, failover, handshakes, operations, outages,
-                         publishes, reconnects, requests, resources, streams, telemetry, transactions)
+from .._subjects import devices
+from .._subjects.tables import Tables
 
-# What is summed up if the table is there, in the order of a point's rows.
-QUANTITIES = (
-    ("operations", operations.quantities),
-    ("telemetry", telemetry.quantities),
-    ("telemetry", outages.quantities),
-    ("events", reconnects.quantities),
-    ("handshakes", handshakes.quantities),
-    ("deliveries", deliveries.quantities),
-    ("publishes", publishes.quantities),
-    ("requests", requests.quantities),
-    ("streams", streams.quantities),
-    ("transactions", transactions.quantities),
-    ("blocks", blocks.quantities),
-    ("blocks", failover.quantities),
-    ("resources", resources.quantities),
-    ("resources", energy.quantities),
-    ("balance", balance.quantities),
-)
+# The order of a point's rows, by table, as released. Further tables follow.
+ORDER = ("operations", "telemetry", "events", "handshakes", "deliveries", "publishes", "requests", "streams",
+         "transactions", "blocks", "resources", "balance")
 
 
 def _measured(tables: Tables) -> Iterator[tuple[Quantity, np.ndarray, np.ndarray, Moments | Repeated | None]]:
@@ -191,8 +175,8 @@ def _measured(tables: Tables) -> Iterator[tuple[Quantity, np.ndarray, np.ndarray
 def _named(tables: Tables) -> Iterator[tuple[str, Quantity]]:
     """All quantities with their names in the summary. What devices recorded comes last, and gives way."""
     taken = set()
-    for table, quantities in QUANTITIES:
-        for quantity in quantities(tables) if table in tables else ():
+    for subject in sorted(tables.subjects, key=lambda own: (*ORDER, own.name).index(own.name)):
+        for quantity in subject.quantities(tables):
             taken.add(quantity.name)
             yield quantity.name, quantity
     yield from devices.named_quantities(tables, taken)

@@ -40,7 +40,7 @@ from .workers import Outcome, Parcel, Task, UnderWay, run_in_process
 
 if TYPE_CHECKING:
     from .._results.result import Result
-    from .._store.tables import Tables
+    from .._subjects.tables import Tables
     from .scenario import ScenarioLike
 
 FIRST_SHARE = 0.1  # of a sweep's work, for its smallest points

@@ -35,7 +35,7 @@ from .serve_sockets import Sockets
 from .serving import Limits, Serving
 
 if TYPE_CHECKING:
-    from .._store.tables import Tables
+    from .._subjects.tables import Tables
 
 USUAL_PORTS = {"mqtt": 1883, "mqtts": 8883, "fabric": 7051}  # IANA; Fabric's core.yaml
 # Events that are shown as they happen.

@@ -6,13 +6,12 @@
 from __future__ import annotations
 
 import math
-from typing import Callable, Iterator
+from typing import Callable, Iterator, Protocol, Sequence
 
 import numpy as np
 import pandas as pd
 
 from .._base.quantities import Quantity, mean_of, percentiles, pooled_half_width
-from .measures import Kind
 
 FEWEST_STEPS, MOST_STEPS = 10, 60  # of a curve over time
 OFTEN = 4  # what ends in a step, in the mean, unless that makes too few steps
@@ -110,6 +109,18 @@ def step_width(span: float, steps: int) -> float:
         return 1.0
     decade = 10.0 ** _decade(span / steps)
     return next(decade * factor for factor in (1, 2, 5, 10, 20) if span <= steps * decade * factor)
+
+
+class Kind(Protocol):
+    """What `Whole` has to know of a table. `Activity` explains it."""
+
+    begin: str
+    words: Sequence[str]
+    whom: str
+
+    def ended(self, rows: pd.DataFrame) -> pd.Series: ...
+
+    def is_good(self, rows: pd.DataFrame) -> pd.Series: ...
 
 
 class Whole:

@@ -1,4 +1,28 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What each result table means and shows."""
+"""What each result table means and shows: a `Subject` for each, and the one list of them."""
+
+from . import (balance, blocks, conflicts, deliveries, devices, events, failures, guests, handshakes, load, operations,
+               publishes, requests, resources, rounds, streams, telemetry, transactions)
+
+SUBJECTS = (  # in the order of the report and of the terminal
+    operations.Operations(),
+    telemetry.Telemetry(),
+    devices.Devices(),
+    deliveries.Deliveries(),
+    publishes.Publishes(),
+    requests.Requests(),
+    streams.Streams(),
+    rounds.Rounds(),
+    transactions.Transactions(),
+    conflicts.Conflicts(),
+    blocks.Blocks(),
+    guests.Guests(),
+    events.Events(),
+    balance.Balance(),
+    failures.Failures(),
+    handshakes.Handshakes(),
+    load.Load(),
+    resources.Resources(),
+)

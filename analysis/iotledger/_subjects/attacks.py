@@ -6,14 +6,16 @@
 from __future__ import annotations
 
 from textwrap import shorten
-from typing import Iterator
+from typing import TYPE_CHECKING, Iterator
 
 import pandas as pd
 
 from .._base.described import ATTACKS
 from .._base.text import print_table
 from .._figures.report_page import Section, Table, sentence
-from .._store.tables import Tables
+
+if TYPE_CHECKING:
+    from .tables import Tables
 
 OUTCOMES = ("rejected", "refused", "forked", "failed", "token-stolen", "stream-ended")
 FAILED = r"(?s)^(?P<round>.*?) (?P<count>\d+) (?P<how>[A-Z_]+(?::.*)?)$"  # the detail of `failed`

@@ -10,7 +10,7 @@ cause: it was lost, or it is still in flight at the end and an outage blocks its
 from __future__ import annotations
 
 import math
-from typing import Iterator
+from typing import TYPE_CHECKING, Iterator
 
 import pandas as pd
 
@@ -18,13 +18,60 @@ from .._base.quantities import Quantity
 from .._base.text import percent, print_table
 from .._figures.report_page import Card, Section, Table, sentence
 from .._store.measures import IN_FLIGHT, OK, is_pending
-from .._store.tables import Tables
+from .subject import Subject
+
+if TYPE_CHECKING:
+    from .tables import Tables
 
 LOST, NO_SUBSCRIBER = "lost", "no-subscriber"
 HEADS = {OK: "delivered", LOST: "lost", IN_FLIGHT: "in flight", NO_SUBSCRIBER: "no subscriber"}  # of the outcomes
 MANY = 0.01  # share of a group's messages in flight at the end, above which a sentence points them out
 TITLE = "message balance: what became of the MQTT messages of each group of publishers, once for each subscriber"
 NOTE = "The loss also counts messages that are in flight at the end because an outage blocks their way."
+
+
+class Balance(Subject):
+    """How many MQTT messages had which outcome."""
+
+    name = "balance"
+    texts, numbers = ("group", "subscriber", "outcome", "cause", "node"), ("count",)
+
+    def quantities(self, tables: Tables) -> Iterator[Quantity]:
+        """What summary.csv says of the balance: one value for each run."""
+        for point, rows in tables.balance.groupby("point"):
+            is_lost = rows["outcome"] == LOST
+            chosen = {head: rows["outcome"] == outcome for outcome, head in HEADS.items()}
+            chosen |= {f"lost.{cause}": is_lost & (rows["cause"] == cause)
+                       for cause in sorted(rows.loc[is_lost, "cause"].unique())}
+            for name, counts in chosen.items():
+                totals = rows["count"].where(counts, 0).groupby(rows["run"]).sum()
+                yield Quantity(point, f"balance.{name.replace(' ', '-')}", "1", totals, totals.index.to_frame())
+            for group, own in rows.groupby("group"):
+                shares = pd.Series({run: loss_of(of_run) for run, of_run in own.groupby("run")}).rename_axis("run")
+                yield Quantity(point, f"balance.{group}.loss", "1", shares, shares.index.to_frame())
+
+    def cards(self, tables: Tables) -> Iterator[Card]:
+        """How many messages were lost, unless the cards of telemetry say the same; and how many wait."""
+        rows = tables.balance[tables.balance["outcome"] == LOST]
+        is_told = "telemetry" in tables and (rows["group"] == "publisher").all() and not tables.has_devices
+        if len(rows) and not is_told:
+            yield Card("lost messages", f"{rows['count'].sum():,}", True)
+        if waiting := tables.balance.loc[is_pending(tables.balance), "count"].sum():
+            yield Card("messages still in flight", f"{waiting:,}", waiting > MANY * tables.balance["count"].sum())
+
+    def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
+        """Prints the balance, unless every message has arrived."""
+        if tables.balance["outcome"].isin((LOST, IN_FLIGHT)).any():
+            table = _table(tables)
+            print_table(TITLE, table.head, table.rows, texts=("group",))
+            for line in _in_flight(tables):
+                print(line)
+
+    def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+        """The balance in the report."""
+        if len(tables.balance):
+            note = " ".join([sentence(TITLE), NOTE, *_in_flight(tables)])
+            yield Section("Message balance", note, tables=[_table(tables)])
 
 
 def loss_of(rows: pd.DataFrame) -> float:
@@ -52,30 +99,6 @@ def failures(tables: Tables) -> Iterator[tuple[int, int, str, str, list[str]]]:
                cause if outcome == LOST else f"in flight, {cause}", list(own["node"].unique()))
 
 
-def quantities(tables: Tables) -> Iterator[Quantity]:
-    """What summary.csv says of the balance: one value for each run."""
-    for point, rows in tables.balance.groupby("point"):
-        is_lost = rows["outcome"] == LOST
-        chosen = {head: rows["outcome"] == outcome for outcome, head in HEADS.items()}
-        chosen |= {f"lost.{cause}": is_lost & (rows["cause"] == cause)
-                   for cause in sorted(rows.loc[is_lost, "cause"].unique())}
-        for name, counts in chosen.items():
-            totals = rows["count"].where(counts, 0).groupby(rows["run"]).sum()
-            yield Quantity(point, f"balance.{name.replace(' ', '-')}", "1", totals, totals.index.to_frame())
-        for group, own in rows.groupby("group"):
-            shares = pd.Series({run: loss_of(of_run) for run, of_run in own.groupby("run")}).rename_axis("run")
-            yield Quantity(point, f"balance.{group}.loss", "1", shares, shares.index.to_frame())
-
-
-def cards(tables: Tables) -> Iterator[Card]:
-    """How many messages were lost, if any were and the cards of telemetry do not say the same; and how many wait."""
-    rows = tables.balance[tables.balance["outcome"] == LOST]
-    if len(rows) and not ("telemetry" in tables and (rows["group"] == "publisher").all() and not tables.has_devices):
-        yield Card("lost messages", f"{rows['count'].sum():,}", True)
-    if waiting := tables.balance.loc[is_pending(tables.balance), "count"].sum():
-        yield Card("messages still in flight", f"{waiting:,}", waiting > MANY * tables.balance["count"].sum())
-
-
 def _in_flight(tables: Tables) -> Iterator[str]:
     """A sentence for each group of which many messages have neither arrived nor failed at some point."""
     for group, rows in tables.balance.groupby("group"):
@@ -98,19 +121,3 @@ def _table(tables: Tables) -> Table:
         cells.append([*tables.values[point], group, *(f"{counts.get(outcome, 0):,}" for outcome in HEADS),
                       "–" if math.isnan(loss := loss_of(rows)) else percent(loss)])
     return Table([*tables.names, "group", *HEADS.values(), "loss"], cells, len(tables.keys) + 1)
-
-
-def print_summary(tables: Tables, _summary: pd.DataFrame) -> None:
-    """Prints the balance, unless every message has arrived."""
-    if tables.balance["outcome"].isin((LOST, IN_FLIGHT)).any():
-        table = _table(tables)
-        print_table(TITLE, table.head, table.rows, texts=("group",))
-        for line in _in_flight(tables):
-            print(line)
-
-
-def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
-    """The balance in the report."""
-    if len(tables.balance):
-        note = " ".join([sentence(TITLE), NOTE, *_in_flight(tables)])
-        yield Section("Message balance", note, tables=[_table(tables)])

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import math
-from typing import Any, Iterator, Sequence
+from typing import TYPE_CHECKING, Any, Iterator, Sequence
 
 import numpy as np
 import pandas as pd
@@ -17,12 +17,55 @@ from .._figures import figures
 from .._figures.figures import Frame
 from .._figures.report_figures import (AXIS, HALF_PAGE, MAX_POINTS, WHOLE_PAGE, Figure, layout, literal, over_time,
                                        shortened, title)
-from .._figures.report_page import Section, Table, name_first_run
-from .._store.tables import Tables, by_quantity, points_in
-from . import events
+from .._figures.report_page import Section, Table
+from . import events, failover
+from .subject import Subject, by_quantity, name_first_run, points_in
+
+if TYPE_CHECKING:
+    from .tables import Tables
 
 CONFIGURATION = "config"  # reason of a block
 REASONS = {"count": "#0072B2", "bytes": "#E69F00", "timeout": "#009E73", "oversize": "#D55E00"}
+
+
+class Blocks(Subject):
+    """Blocks of a ledger's channels."""
+
+    name, chapter = "blocks", "Ledger"
+    texts = ("channel", "reason")
+    numbers = ("number", "transactions", "bytes", "cut_s", "agreed_s", "first_commit_s", "last_commit_s")
+
+    def quantities(self, tables: Tables) -> Iterator[Quantity]:
+        """What summary.csv says of blocks."""
+        for point, blocks in of_workload(tables).groupby("point"):
+            yield Quantity(point, "block.transactions", "1", blocks["transactions"], blocks)
+            yield Quantity(point, "block.bytes", "B", blocks["bytes"], blocks)
+            ordered = blocks.sort_values(["run", "channel", "number"])
+            intervals = ordered.groupby(["run", "channel"])["cut_s"].diff()
+            yield Quantity(point, "block.interval", "s", intervals, ordered)
+            yield Quantity(point, "block.consensus", "s", blocks["agreed_s"] - blocks["cut_s"], blocks)
+            yield Quantity(point, "block.commit", "s", blocks["last_commit_s"] - blocks["agreed_s"], blocks)
+        yield from failover.quantities(tables)
+
+    def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+        """Why blocks were cut at each point, their sizes over time, and their means."""
+        blocks = of_workload(tables)
+        if blocks.empty:
+            return
+        found, counts, is_wide = by_quantity(summary), blocks.groupby("point").size(), len(tables.keys) > 1
+        rows = [[*tables.values[point], f"{counts[point]:,}",
+                 *(_mean(found.get((point, f"block.{quantity}"))) for quantity in
+                   ("transactions", "bytes", "interval", "consensus", "commit"))]
+                for point in points_in(blocks)]
+        yield Section(
+            "Blocks", f"{name_first_run(tables, blocks)}Blocks of the workload's transactions, of all channels: "
+            "neither configuration nor deployment.",
+            {"cut-reasons": _cut_reasons(blocks, *_places(tables, blocks, figures.layout(summary, tables.keys))),
+             "block-sizes": _sizes(tables.of_first_run(blocks, "cut_s"), events.faults(tables),
+                                   WHOLE_PAGE if is_wide else HALF_PAGE)},
+            [(name, colour) for name, colour in REASONS.items() if (blocks["reason"] == name).any()], is_wide=is_wide,
+            tables=[Table([*tables.names, "blocks", "transactions", "size", "interval", "consensus",
+                           "commit by all peers"], rows, len(tables.keys))])
 
 
 def of_workload(tables: Tables) -> pd.DataFrame:
@@ -33,39 +76,6 @@ def of_workload(tables: Tables) -> pd.DataFrame:
     arose = blocks["cut_s"].fillna(blocks["agreed_s"]).fillna(blocks["first_commit_s"])
     is_later = arose.to_numpy(dtype=float) >= begins.fillna(np.inf).to_numpy(dtype=float)
     return blocks[is_later & (blocks["reason"] != CONFIGURATION) & blocks["first_commit_s"].notna()]
-
-
-def quantities(tables: Tables) -> Iterator[Quantity]:
-    """What summary.csv says of blocks."""
-    for point, blocks in of_workload(tables).groupby("point"):
-        yield Quantity(point, "block.transactions", "1", blocks["transactions"], blocks)
-        yield Quantity(point, "block.bytes", "B", blocks["bytes"], blocks)
-        ordered = blocks.sort_values(["run", "channel", "number"])
-        intervals = ordered.groupby(["run", "channel"])["cut_s"].diff()
-        yield Quantity(point, "block.interval", "s", intervals, ordered)
-        yield Quantity(point, "block.consensus", "s", blocks["agreed_s"] - blocks["cut_s"], blocks)
-        yield Quantity(point, "block.commit", "s", blocks["last_commit_s"] - blocks["agreed_s"], blocks)
-
-
-def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
-    """Why blocks were cut at each point, their sizes over time, and their means."""
-    blocks = of_workload(tables)
-    if blocks.empty:
-        return
-    found, counts, is_wide = by_quantity(summary), blocks.groupby("point").size(), len(tables.keys) > 1
-    rows = [[*tables.values[point], f"{counts[point]:,}",
-             *(_mean(found.get((point, f"block.{quantity}"))) for quantity in
-               ("transactions", "bytes", "interval", "consensus", "commit"))]
-            for point in points_in(blocks)]
-    yield Section(
-        "Blocks", f"{name_first_run(tables, blocks)}Blocks of the workload's transactions, of all channels: "
-        "neither configuration nor deployment.",
-        {"cut-reasons": _cut_reasons(blocks, *_places(tables, blocks, figures.layout(summary, tables.keys))),
-         "block-sizes": _sizes(tables.of_first_run(blocks, "cut_s"), events.faults(tables),
-                               WHOLE_PAGE if is_wide else HALF_PAGE)},
-        [(name, colour) for name, colour in REASONS.items() if (blocks["reason"] == name).any()], is_wide=is_wide,
-        tables=[Table([*tables.names, "blocks", "transactions", "size", "interval", "consensus",
-                       "commit by all peers"], rows, len(tables.keys))])
 
 
 def _mean(row: dict | None) -> str:

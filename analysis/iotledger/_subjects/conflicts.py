@@ -5,14 +5,17 @@
 
 from __future__ import annotations
 
-from typing import Iterator
+from typing import TYPE_CHECKING, Iterator
 
 import pandas as pd
 
 from .._base.text import clipped, noun, percent, print_table
 from .._figures.report_page import Section, Table
-from .._store.tables import Tables
 from .failures import name_all
+from .subject import Subject
+
+if TYPE_CHECKING:
+    from .tables import Tables
 
 OF_KEY, OF_RANGE = "MVCC_READ_CONFLICT", "PHANTOM_READ_CONFLICT"
 FIRST, LAST = r"\x01", r"\xf4\x8f\xbf\xbf"  # as the table spells where all keys begin, and what ends a prefix's range
@@ -20,6 +23,13 @@ READ = ["channel", "code", "key", "range_end"]  # columns that say what was read
 MOST_KEYS = {"terminal": 1, "report": 10}  # that are named of a round at a point
 MOST_PRINTED = 24  # rows in the terminal
 MOST_OPEN = 60  # rows of a table that is not folded away
+
+
+class Conflicts(Subject):
+    """Attempts at transactions that ended in a read conflict. They are shown with the transactions."""
+
+    name = "conflicts"
+    texts = ("round", "client", "operation", "channel", "code", "key", "range_end", "changed_in")
 
 
 def name_read(code: str, key: str, range_end: str) -> str:

@@ -5,64 +5,36 @@
 
 from __future__ import annotations
 
-from typing import Iterator, Mapping
+from typing import TYPE_CHECKING, Iterator
 
 import numpy as np
-import pandas as pd
 
 from .._base.text import human
 from .._figures import report_figures
 from .._figures.figures import PART_NAMES
 from .._figures.report_figures import WHOLE_PAGE, Figure, shortened, title
-from .._figures.report_page import Section, Table, name_first_run
-from .._store.measures import PARTS, STAGES
-from .._store.tables import Tables
-from . import events, telemetry
+from .._figures.report_page import Section, Table
+from . import events
+from .outcomes import Activity
+from .subject import name_first_run
+
+if TYPE_CHECKING:
+    from .tables import Tables
 
 FEWEST = 5  # that ended: fewer have no rate
 ENDS = {"succeeded": "#0072B2", "failed": "#D55E00"}
 
 
-def show_operations(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
-    """Operations of key verification. Attacks are none, and what was given up is not slow."""
-    yield from _over_time(tables, "operations", "operations")
-    rows = tables.whole("operations").slowest
-    yield from _slowest(tables, rows, "start_s", ["operation", "source", "target"],
-                        {part: rows[f"{part}_s"] for part in PARTS}, "operations")
-
-
-def show_telemetry(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
-    """Published messages; those that were lost when they were sent."""
-    yield from _over_time(tables, "telemetry", "messages")
-    rows = tables.whole("telemetry").slowest
-    yield from _slowest(tables, rows, "sent_s", ["publisher"], telemetry.parts_of(rows), "messages")
-
-
-def show_publishes(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
-    """Messages of programmed devices; those that did not go through when they were published."""
-    if len(tables.publishes):
-        yield from _over_time(tables, "publishes", "published messages")
-
-
-def show_transactions(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
-    """Transactions and queries of a ledger."""
-    yield from _over_time(tables, "transactions", "transactions")
-    rows = tables.whole("transactions").slowest
-    is_read = rows["kind"] == "read"
-    parts = {stage: (rows[end] - rows[begin]).mask(is_read) for stage, begin, end in STAGES}
-    parts["evaluate"] = rows["latency_s"].where(is_read)
-    yield from _slowest(tables, rows, "submit_s", ["round", "operation", "client"], parts, "transactions")
-
-
-def _over_time(tables: Tables, name: str, noun: str) -> Iterator[Section]:
+def over_time(tables: Tables, activity: Activity) -> Iterator[Section]:
     """How many ended in a second, well and badly, in the first run."""
-    begins, *rates = tables.whole(name).course.rates()
+    noun = activity.nouns
+    begins, *rates = tables.whole(activity.name).course.rates()
     if not len(begins) or sum(map(sum, rates)) * (begins[1] - begins[0]) < FEWEST - 0.5:
         return
     found = {end: of_end for end, of_end in zip(ENDS, rates) if of_end.any()}
     faults = events.faults(tables)
     yield Section(
-        f"{title_of(noun)} over time", f"{name_first_run(tables, getattr(tables, name))}How many ended in a second"
+        f"{title_of(noun)} over time", f"{name_first_run(tables, tables.rows(activity))}How many ended in a second"
         f"{'' if 'failed' in found else '; none failed'}. "
         f"{'Dashed lines are what the scenario has go wrong. ' if faults else ''}{tables.tell_clock()}".strip(),
         {f"course-{noun.replace(' ', '-')}": report_figures.over_time(
@@ -84,17 +56,19 @@ def _steps(end: str, begins: np.ndarray, rates: np.ndarray) -> Figure:
             "hovertemplate": f"%{{y}} {end} a second from %{{x}}s on<extra></extra>"}
 
 
-def _slowest(tables: Tables, rows: pd.DataFrame, begin: str, words: list[str], parts: Mapping[str, pd.Series],
-             noun: str) -> Iterator[Section]:
-    """Those that took longest, of all points and runs, with what their time is made of."""
+def show_slowest(tables: Tables, activity: Activity, words: list[str]) -> Iterator[Section]:
+    """Those that took longest, of all points and runs, with their stages. @param words the columns that name them"""
+    rows = tables.whole(activity.name).slowest
     if rows.empty:
         return
-    shown = {PART_NAMES[name]: values.tolist() for name, values in parts.items() if (values > 0).any()}
-    begun = tables.of_load(rows, begin).tolist()
+    shown = {PART_NAMES[name]: values.tolist() for name, values in activity.stages(rows).items()
+             if (values > 0).any()}
+    begun = tables.of_load(rows, activity.begin).tolist()
     cells = [[*tables.values[row["point"]], row["run"], *(row[word] for word in words), f"{begun[place]:.3f}",
               human(row["latency_s"], "s"),
               *(human(values[place], "s") if values[place] > 0 else "" for values in shown.values())]
              for place, row in enumerate(rows.to_dict("records"))]
-    yield Section(f"Slowest {noun}", "Of all points and runs, those that succeeded, with the parts of their latency.",
+    yield Section(f"Slowest {activity.nouns}",
+                  "Of all points and runs, those that succeeded, with the parts of their latency.",
                   tables=[Table([*tables.names, "run", *words, "begun [s]", "latency", *shown], cells,
                                 len(tables.keys) + 1 + len(words))])

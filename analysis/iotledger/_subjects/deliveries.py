@@ -5,43 +5,36 @@
 
 from __future__ import annotations
 
-from typing import Iterator
+from typing import TYPE_CHECKING, Iterator
 
 import pandas as pd
 
-from .._base.quantities import Quantity
-from .._figures.report_page import Section
-from .._store.measures import of_deliveries
-from .._store.tables import Tables
-from .outcomes import Subject
+from .._figures.report_page import Card
+from .._store.measures import message_ended
+from .outcomes import Activity
 
-NOTE = ("From publish to receipt. A message counts once for each of its subscribers. Messages that were still in "
-        "flight at the end are left out, unless an outage blocked their way.")
+if TYPE_CHECKING:
+    from .tables import Tables
 
 
-def _groups(tables: Tables) -> list[tuple[str, Subject, pd.DataFrame]]:
-    return [(str(group), Subject(f"{group}.message", "messages", "delivery", "delivered", "lost"), rows)
-            for group, rows in tables.deliveries.groupby("group")]
+class Deliveries(Activity):
+    """Messages from and to programmed devices, once for each subscriber. The balance counts their failures."""
 
+    name, chapter = "deliveries", "Devices"
+    texts, numbers = ("group", "publisher", "subscriber", "outcome", "cause"), ("sent_s", "latency_s")
+    has_only_times = True
+    nouns, group, prefix, begin = "messages", "group", "{}.message", "sent_s"
+    words, whom = ("group", "outcome"), "subscriber"
+    ratio, good = "delivery", "delivered"
+    title, heading = "messages of {}, from publish to receipt, once for each subscriber", "Deliveries of {}"
+    note = ("From publish to receipt. A message counts once for each of its subscribers. Messages that were still in "
+            "flight at the end are left out, unless an outage blocked their way.")
 
-def quantities(tables: Tables) -> Iterator[Quantity]:
-    """What summary.csv says of each group's messages."""
-    return of_deliveries(tables.deliveries)
+    def ended(self, rows: pd.DataFrame) -> pd.Series[float]:
+        return message_ended(rows)
 
+    def flows(self, rows: pd.DataFrame) -> list[tuple[str, pd.DataFrame]]:
+        return sorted(super().flows(rows), key=lambda flow: flow[0])
 
-def latencies(tables: Tables) -> dict[str, pd.Series[float]]:
-    """The latencies [s] of the messages that arrived, of each group that has any."""
-    return {name: values for _, subject, rows in _groups(tables) for name, values in subject.latencies(rows).items()}
-
-
-def print_summary(tables: Tables, summary: pd.DataFrame) -> None:
-    """Prints the delivery ratio and the latency at each point, a table for each group of publishers."""
-    for group, subject, rows in _groups(tables):
-        subject.print_table(f"messages of {group}, from publish to receipt, once for each subscriber",
-                            tables, rows, summary)
-
-
-def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
-    """The same in the report."""
-    for group, subject, rows in _groups(tables):
-        yield subject.section(f"Deliveries of {group}", NOTE, tables, rows, summary)
+    def cards(self, tables: Tables) -> Iterator[Card]:
+        return iter(())

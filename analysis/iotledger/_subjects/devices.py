@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from typing import Any, Collection, Iterable, Iterator
+from typing import TYPE_CHECKING, Any, Collection, Iterable, Iterator
 
 import numpy as np
 import pandas as pd
@@ -16,11 +16,14 @@ from .._base.quantities import Quantity
 from .._base.text import clipped, human, print_table, scale_for
 from .._figures.figures import CURVE_COLOURS
 from .._figures.report_figures import MAX_POINTS, Figure, over_time, shortened, title
-from .._figures.report_page import MAX_ROWS, Section, Table, name_first_run
+from .._figures.report_page import MAX_ROWS, Section, Table
 from .._store import records
-from .._store.measures import TOTALS
-from .._store.tables import Tables
 from . import events
+from .subject import Subject, name_first_run
+from .usage import TOTALS
+
+if TYPE_CHECKING:
+    from .tables import Tables
 
 # Names that are taken also in results that have no such quantity, as the report looks for them.
 OF_RESOURCES = ("cpu", "cpu_time", "memory", *(name for name, _ in TOTALS))
@@ -30,6 +33,38 @@ MOST_PRINTED = 20  # rows in the terminal
 MOST_PLOTS = 24
 MOST_TEXTS = 5  # of a column
 GAP = 2.5  # a time without records that is this many times the usual one interrupts a line
+
+
+class Devices(Subject):
+    """What the programs of devices recorded, in the columns that they named."""
+
+    name, chapter = "devices", "Devices"
+    texts = ("group",)
+    is_sampled = True
+
+    def read(self, tables: Tables) -> pd.DataFrame:
+        return tables.read(self, ["group", *tables.recorded(texts=True)], ["time_s", *tables.recorded(texts=False)])
+
+    def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
+        return records.quantities(rows, tables.recorded(texts=False))
+
+    def quantities(self, tables: Tables) -> Iterator[Quantity]:
+        """None here: `named_quantities` names them after all others, to which they give way."""
+        return iter(())
+
+    def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
+        """Prints the statistics of the recorded numbers; nothing without any."""
+        table = _numbers(tables, summary, MOST_PRINTED)
+        if table.rows:
+            print_table(f"what devices recorded{table.heading and f' ({table.heading.lower()})'}", table.head,
+                        table.rows, texts=("quantity",))
+
+    def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+        """The same in the report, the most frequent texts, and the numbers over time."""
+        if shown := [table for table in (_numbers(tables, summary, MAX_ROWS), _texts(tables)) if table.rows]:
+            yield Section("Devices", "What the programs recorded, over all nodes of a group and all repetitions. "
+                          "Numbers that are not finite are left out.", tables=shown)
+        yield from _over_time(tables, summary)
 
 
 def named_quantities(tables: Tables, taken: Collection[str]) -> Iterator[tuple[str, Quantity]]:
@@ -70,22 +105,6 @@ def _number(value: float, unit: str) -> str:
     if unit == "1":
         return f"{value:.6g}"
     return f"{value:.3g} {unit}" if 0 < abs(value) < 1e-9 else human(value, unit)  # no smaller unit has a name
-
-
-def print_summary(tables: Tables, summary: pd.DataFrame) -> None:
-    """Prints the statistics of the recorded numbers; nothing without any."""
-    table = _numbers(tables, summary, MOST_PRINTED)
-    if table.rows:
-        print_table(f"what devices recorded{table.heading and f' ({table.heading.lower()})'}", table.head, table.rows,
-                    texts=("quantity",))
-
-
-def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
-    """The same in the report, the most frequent texts, and the numbers over time."""
-    if shown := [table for table in (_numbers(tables, summary, MAX_ROWS), _texts(tables)) if table.rows]:
-        yield Section("Devices", "What the programs recorded, over all nodes of a group and all repetitions. "
-                      "Numbers that are not finite are left out.", tables=shown)
-    yield from _over_time(tables, summary)
 
 
 def _texts(tables: Tables) -> Table:

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from typing import Iterator, Sequence
+from typing import TYPE_CHECKING, Iterator
 
 import numpy as np
 import pandas as pd
@@ -13,20 +13,17 @@ import pandas as pd
 from .._base.quantities import Quantity
 from .._base.text import human, print_table
 from .._figures.report_page import Section, Table
-from .._store.measures import ATTACKED, JOULES, measured
-from .._store.tables import Tables, by_quantity, points_in
+from .subject import by_quantity, points_in
+from .usage import JOULES, measured
+
+if TYPE_CHECKING:
+    from .tables import Tables
 
 RUN = ["point", "run"]
 COLUMNS = [column for _, column in JOULES]
 NODE = "node"
 RADIO_ONLY = ("Where only the radio has joules, the machine has no figures: give its host the profile esp32 or "
               "raspberry-pi-4, or hosts.NAME.power.")
-
-# What nodes do, its table, and the roles that work for it. Programmed devices publish messages, each group its own.
-WORK = (("reading", "telemetry", ("publisher", "subscriber", "broker")),
-        ("operation", "operations", ("device", "broker")),
-        ("request", "requests", ("application", "provider", "gateway")),
-        ("transaction", "transactions", ("client", "peer", "orderer")))
 
 
 def quantities(tables: Tables) -> Iterator[Quantity]:
@@ -50,26 +47,14 @@ def quantities(tables: Tables) -> Iterator[Quantity]:
 
 def _work(tables: Tables, roles: set[str]) -> Iterator[tuple[str, str, pd.Series]]:
     """What some roles work for, the role, and how many of these each run has, however they ended."""
-    for work, table, workers in WORK:
-        if table in tables and roles.intersection(workers) and len(getattr(tables, table)):
-            if table == "telemetry":  # it has a row for each receiver
-                counts = _count(tables, table, ["publisher", "receiver"])
-                counts = counts.groupby([*RUN, "publisher"]).max()
-            elif table == "operations":
-                counts = _count(tables, table, ["outcome"]).drop(list(ATTACKED), level="outcome", errors="ignore")
-            else:
-                counts = _count(tables, table, [])
-            yield from ((work, role, counts.groupby(RUN).sum()) for role in workers if role in roles)
+    for activity in sorted(tables.activities, key=lambda own: own.work != "reading"):  # as summary.csv has them
+        if roles.intersection(activity.workers) and len(tables.rows(activity)):
+            counts = activity.count_work(tables)
+            yield from ((activity.work, role, counts) for role in activity.workers if role in roles)
     if "publishes" in tables and roles.intersection(tables.publishes["group"]):
-        for group, counts in _count(tables, "publishes", ["group"]).groupby("group"):
+        for group, counts in tables.count("publishes", ["group"]).groupby("group"):  # each group works for its own
             if group in roles:
                 yield "message", group, counts.droplevel("group")
-
-
-def _count(tables: Tables, table: str, by: Sequence[str]) -> pd.Series:
-    """The number of all rows of a table, by point, run and some columns."""
-    keys = [*RUN, *by]
-    return pd.concat(rows.groupby(keys).size() for rows in tables.pieces(table, by)).groupby(keys).sum()
 
 
 def _in_workload(samples: pd.DataFrame, workload: pd.DataFrame) -> pd.DataFrame:
@@ -113,7 +98,7 @@ def _has_all_machines(table: Table) -> bool:
 def _notes(tables: Tables, table: Table) -> list[str]:
     """What a reader has to know about the table."""
     notes = [] if _has_all_machines(table) else [RADIO_ONLY]
-    if "publishes" in tables and len(tables.publishes) and not any(name in tables for _, name, _ in WORK):
+    if "publishes" in tables and len(tables.publishes) and not any(own.work for own in tables.activities):
         ends = pd.DataFrame({"last": tables.whole("publishes").spans["end"],
                              "run": tables.resources.groupby(RUN)["time_s"].max()})
         for last, run in ends[ends["last"] < ends["run"] / 2].head(1).itertuples(index=False):

@@ -5,20 +5,47 @@
 
 from __future__ import annotations
 
-from typing import Iterator
+from typing import TYPE_CHECKING, Iterator
 
 import pandas as pd
 
 from .._base.described import ATTACKS, FAULTS
+from .._base.quantities import Quantity
 from .._base.text import clipped, noun
 from .._figures.report_page import Section, Table
 from .._store.measures import ATTACKED
-from .._store.tables import Tables
+from . import reconnects
+from .subject import Subject
+
+if TYPE_CHECKING:
+    from .tables import Tables
 
 MAX_EVENTS = 30  # listed one by one; of more, how many of each kind there are
 REFUSED = "refused"  # an event that a ledger can have very many of
 LOG = "log"  # a line that the program of a device logged
 MAX_LINES = 200  # of the log that are listed
+LOAD_BEGAN = "load-began"  # the event from which a ledger's faults count
+
+
+class Events(Subject):
+    """Faults, attacks and what was detected."""
+
+    name = "events"
+    texts, numbers = ("node", "event", "detail"), ("time_s",)
+
+    def read(self, tables: Tables) -> pd.DataFrame:
+        """Adds `time` [s], which counts from when the load began."""
+        rows = tables.all_events[tables.all_events["event"] != LOAD_BEGAN]
+        return rows.assign(time=tables.of_load(rows, "time_s"))
+
+    def quantities(self, tables: Tables) -> Iterator[Quantity]:
+        return reconnects.quantities(tables)
+
+    def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
+        reconnects.print_reconnects(tables, summary)
+
+    def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+        return reconnects.show(tables, summary)
 
 
 def faults(tables: Tables) -> list[tuple[float, str]]:
@@ -32,7 +59,7 @@ def faults(tables: Tables) -> list[tuple[float, str]]:
             for (time, event), nodes in events.groupby(["time", "event"])["node"]]
 
 
-def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
+def show_all(tables: Tables) -> Iterator[Section]:
     """A few events with all that is known of them; of many, how many of each kind there were.
 
     What a ledger's peers and clients refused is only counted. What devices logged is `show_log`'s.
@@ -49,7 +76,7 @@ def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
     yield Section("Events", tables.tell_clock(), tables=shown)
 
 
-def show_log(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
+def show_log(tables: Tables) -> Iterator[Section]:
     """How much devices logged, and the beginning and the end of the first run that has a log."""
     lines = tables.events[tables.events["event"] == LOG]
     if lines.empty:

@@ -5,14 +5,17 @@
 
 from __future__ import annotations
 
-from typing import Any, Iterator
+from typing import TYPE_CHECKING, Any, Iterator
 
 import pandas as pd
 
 from .._base.quantities import Quantity
 from .._base.text import human, print_table
 from .._figures.report_page import Section, Table, sentence
-from .._store.tables import Tables, by_quantity, points_in
+from .subject import by_quantity, points_in
+
+if TYPE_CHECKING:
+    from .tables import Tables
 
 UNITS = {"election": "s", "resume": "s", "lost": "1"}
 COLUMNS = ("new leader", "new block", "lost")

@@ -15,16 +15,20 @@ from __future__ import annotations
 import re
 from collections import Counter
 from pathlib import Path
-from typing import Any, Iterator, Mapping, NamedTuple
+from typing import TYPE_CHECKING, Any, Iterator, Mapping
 
 import pandas as pd
 
 from .._base.points import Point, yaml_value
 from .._base.text import noun
 from .._figures.report_page import Section, Table, sentence
-from .._store.measures import ATTACKED, KINDS
-from .._store.tables import Tables
+from .._store.measures import ATTACKED
 from . import balance
+from .outcomes import Activity
+from .subject import Subject
+
+if TYPE_CHECKING:
+    from .tables import Tables
 
 PREPARING = ("register", "topic-register", "topic-subscribe")  # operations
 OF_PLATFORM = "platform"  # round of the transactions of devices and applications
@@ -39,75 +43,80 @@ MOST_NAMES = 3  # of those that were hit
 NAME = re.compile(r"(.*?)(\d*)")
 
 
-class Told(NamedTuple):
-    """How many of something there were, and what a good end is called."""
+class Failures(Subject):
+    """The failures of all tables, as a part of every report."""
 
-    nouns: str
-    succeeded: str
+    name = "summary"
 
-
-WORDS = {"operations": Told("operations", "came to an answer"), "telemetry": Told("messages", "arrived"),
-         "requests": Told("requests", "were done"), "streams": Told("viewings", "lasted until the viewer left"),
-         "transactions": Told("transactions", "succeeded"), "publishes": Told("published messages", "went through")}
+    def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+        """The same in the report."""
+        if rows := rows_of(tables, MOST_ROWS["report"]):
+            yield Section("Failures", sentence(TITLE), tables=[
+                Table([*tables.names, *COLUMNS], rows, len(tables.keys) + len(COLUMNS) - 1)])
 
 
 def find(tables: Tables) -> dict[int, str]:
     """What went wrong at the points of a sweep at which nothing worked: a line for each."""
-    ends = {name: tables.whole(name).ends for name in WORDS if name in tables}
+    ends = {activity: tables.whole(activity.name).ends for activity in tables.activities if activity.succeeded}
     events = dict(iter(tables.events.groupby("point")))
     may_be_idle = tables.has_devices or "guests" in tables  # the ledger
     found = {}
     for point in tables.points:
-        own = {name: rows[rows["point"] == point.number] for name, rows in ends.items()}
-        if "transactions" in own and own["transactions"].empty and may_be_idle and tables.caliper.empty:
-            del own["transactions"]
+        own = {activity: rows[rows["point"] == point.number] for activity, rows in ends.items()}
+        if may_be_idle and tables.caliper.empty:
+            own = {activity: rows for activity, rows in own.items() if len(rows) or activity.name != "transactions"}
         lines = [line for line in _judge(point, own, events.get(point.number, tables.events[:0])) if line is not None]
         if lines and all(lines):
             found[point.number] = "; ".join(lines)
     return found
 
 
-def _judge(point: Point, ends: Mapping[str, pd.DataFrame], events: pd.DataFrame) -> Iterator[str | None]:
+def _judge(point: Point, ends: Mapping[Activity, pd.DataFrame], events: pd.DataFrame) -> Iterator[str | None]:
     """A line for each table whose things all failed; nothing for one of which some worked, None for one without any."""
     told = events[~events["event"].isin(NO_REASONS)]
     said = Counter(told["event"] + ": " + told["detail"])
-    if "operations" in ends:
-        yield _of_verification(point, ends["operations"], said)
-    asked = [name for name in ("telemetry", "requests", "streams", "publishes") if name in ends and len(ends[name])]
-    for name in asked:
-        yield _of_all(name, ends[name], said)
-    if "transactions" in ends:
-        rows = ends["transactions"]
-        if "requests" in asked or "streams" in asked:  # these tell what the platform's transactions are for
-            rows = rows[rows["round"] != OF_PLATFORM]
-            if rows.empty:
-                return
-        reasons: Counter[str] = Counter()
-        for detail in events.loc[events["event"] == "failed", "detail"]:
-            if match := FAILED.fullmatch(detail):
-                reasons[match[2]] += int(match[1])
-        yield "no transaction was sent" if rows.empty else _of_all("transactions", rows, reasons)
+    has_platform = any(len(rows) for activity, rows in ends.items() if activity.chapter == "Platform")
+    for activity, rows in ends.items():
+        if activity.name == "operations":
+            yield _of_verification(point, activity, rows, said)
+        elif activity.name == "transactions":
+            rows = rows[rows["round"] != OF_PLATFORM] if has_platform else rows  # its tables tell what these are for
+            if len(rows):
+                yield _of_all(activity, rows, reasons_of_transactions(events))
+            elif not has_platform:
+                yield "no transaction was sent"
+        elif len(rows):
+            yield _of_all(activity, rows, said)
 
 
-def _of_verification(point: Point, ends: pd.DataFrame, said: Counter[str]) -> str | None:
+def reasons_of_transactions(events: pd.DataFrame) -> Counter[str]:
+    """How many transactions failed with each error message."""
+    reasons: Counter[str] = Counter()
+    for detail in events.loc[events["event"] == "failed", "detail"]:
+        if match := FAILED.fullmatch(detail):
+            reasons[match[2]] += int(match[1])
+    return reasons
+
+
+def _of_verification(point: Point, activity: Activity, ends: pd.DataFrame, said: Counter[str]) -> str | None:
     ends = ends[~ends["outcome"].isin(ATTACKED)]
     meant = ends[~ends["operation"].isin(PREPARING)]
     if meant.empty and yaml_value(point.yaml)["keyVerification"]["rounds"] == 0:
         meant = ends  # they are all that was wanted
         if meant.empty or meant["is_good"].any():
             return None
-    return _of_all("operations", meant, said) if len(meant) else _tell("no verification began", Counter(), said)
+    return _of_all(activity, meant, said) if len(meant) else _tell("no verification began", Counter(), said)
 
 
-def _of_all(name: str, ends: pd.DataFrame, reasons: Counter[str]) -> str:
+def _of_all(told: Activity, ends: pd.DataFrame, reasons: Counter[str]) -> str:
     """A line if all of these failed, else nothing."""
     if ends["is_good"].any():
         return ""
-    count, told = int(ends["count"].sum()), WORDS[name]
+    count = int(ends["count"].sum())
     what = (f"none of {count:,} {told.nouns} {told.succeeded}" if count > 1 else
             f"not one {noun(count, told.nouns)} {told.succeeded.replace('were', 'was')}")
     counts: Counter[str] = Counter()
-    for how, times in zip(_how(name, ends), ends["count"]):
+    for how, times in zip(_how(told, ends), ends["count"]):
         counts[how] += int(times)
     return _tell(what, counts, reasons)
 
@@ -121,9 +130,9 @@ def _tell(what: str, counts: Counter[str], reasons: Counter[str]) -> str:
     return what + (f": {ends}" if ends else "") + (f" ({reason})" if reason else "")
 
 
-def _how(name: str, ends: pd.DataFrame) -> list[str]:
+def _how(activity: Activity, ends: pd.DataFrame) -> list[str]:
     """How things ended, in words: their outcome and code."""
-    outcome, *codes = (ends[word] for word in KINDS[name].words if word not in ("operation", "round", "group"))
+    outcome, *codes = (ends[word] for word in activity.words if word != activity.group)
     return [code if code and end == "failed" else f"{end} {code}".strip()
             for end, code in zip(outcome, codes[0] if codes else [""] * len(ends))]
 
@@ -134,9 +143,8 @@ def rows_of(tables: Tables, most: int) -> list[list[str]]:
     @param most rows, the most frequent first
     """
     found = list(balance.failures(tables))
-    for name, told in WORDS.items():
-        if name not in tables:
-            continue
+    for told in (activity for activity in tables.activities if activity.succeeded):
+        name = told.name
         ends = tables.whole(name).ends
         bad = ends[~ends["is_good"]]
         if name == "operations":
@@ -146,8 +154,8 @@ def rows_of(tables: Tables, most: int) -> list[list[str]]:
             bad = bad[~pd.MultiIndex.from_frame(bad[keys]).isin(list(tables.balance[keys].itertuples(index=False)))]
         what = bad["operation"] if name == "operations" else pd.Series(told.nouns, bad.index)
         if name in ("transactions", "publishes"):
-            what = what + " of " + bad[KINDS[name].words[0]]
-        for (point, kind, how), own in bad.groupby(["point", what, pd.Series(_how(name, bad), bad.index, dtype=object)]):
+            what = what + " of " + bad[told.group]
+        for (point, kind, how), own in bad.groupby(["point", what, pd.Series(_how(told, bad), bad.index, dtype=object)]):
             found.append((int(own["count"].sum()), int(point), kind, how, own["whom"].unique()))
     found.sort(key=lambda row: -row[0])
     organizations: dict[int, Mapping[str, str]] = {}
@@ -201,10 +209,3 @@ def print_failures(tables: Tables) -> None:
     for *values, kind, how, whom, times in rows:
         place = "".join(f", {name} {value}" for name, value in zip(tables.names, values))
         print(f"  {times} {how}: {whom or 'nobody is named'} ({kind}{place})")
-
-
-def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
-    """The same in the report."""
-    if rows := rows_of(tables, MOST_ROWS["report"]):
-        yield Section("Failures", sentence(TITLE), tables=[
-            Table([*tables.names, *COLUMNS], rows, len(tables.keys) + len(COLUMNS) - 1)])

@@ -5,15 +5,36 @@
 
 from __future__ import annotations
 
-from typing import Iterator
+from typing import TYPE_CHECKING, Iterator
 
 import pandas as pd
 
 from .._base.text import human, print_table
 from .._figures.report_page import Section, Table
-from .._store.tables import Tables
+from .subject import Subject
+
+if TYPE_CHECKING:
+    from .tables import Tables
 
 TITLE = "real connections"
+
+
+class Guests(Subject):
+    """Connections of real programs."""
+
+    name = "guests"
+    texts, numbers = ("protocol", "node", "server", "end"), ("from_program_bytes", "to_program_bytes")
+
+    def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
+        """Prints how many connections there were, how they ended, and their bytes; nothing without any."""
+        table = _table(tables)
+        if table.rows:
+            print_table(TITLE, table.head, table.rows, texts=table.head[:table.text_columns])
+
+    def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+        """The same in the report."""
+        if (table := _table(tables)).rows:
+            yield Section(TITLE.capitalize(), "Real programs took part in this run.", tables=[table])
 
 
 def _table(tables: Tables) -> Table:
@@ -24,16 +45,3 @@ def _table(tables: Tables) -> Table:
             for (point, *way), own in tables.guests.groupby(["point", *words])]
     return Table([*tables.names, *words, "connections", "from the program", "to the program"], rows,
                  len(tables.keys) + len(words))
-
-
-def print_summary(tables: Tables, _summary: pd.DataFrame) -> None:
-    """Prints how many connections there were, how they ended, and their bytes; nothing without any."""
-    table = _table(tables)
-    if table.rows:
-        print_table(TITLE, table.head, table.rows, texts=table.head[:table.text_columns])
-
-
-def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
-    """The same in the report."""
-    if (table := _table(tables)).rows:
-        yield Section(TITLE.capitalize(), "Real programs took part in this run.", tables=[table])

@@ -5,14 +5,17 @@
 
 from __future__ import annotations
 
-from typing import Iterator
+from typing import TYPE_CHECKING, Iterator
 
 import pandas as pd
 
 from .._base.quantities import Quantity
 from .._base.text import human, print_table
 from .._figures.report_page import Section, Table, sentence
-from .._store.tables import Tables, by_quantity, points_in, roles_of
+from .subject import Subject, by_quantity, points_in, roles_of
+
+if TYPE_CHECKING:
+    from .tables import Tables
 
 TITLE = ("TLS handshakes: bytes of both ends, and the time from when a client connects until the broker accepts it, "
          "for the first time and again")
@@ -25,13 +28,31 @@ FAILED = "failed"  # the kind of a client's last row if it tried in vain until t
 NO_DEVICES = ("subscriber", "broker", "attacker")  # roles; a broker is the client of another one by its bridge
 
 
-def quantities(tables: Tables) -> Iterator[Quantity]:
-    """What summary.csv says of the handshakes of devices, and of those of each role."""
-    for point, own in tables.handshakes.groupby("point"):
-        roles = roles_of(own["client"])
-        yield from _quantities(point, "", own[~roles.isin(NO_DEVICES)])
-        for role, rows in own[roles != ""].groupby(roles[roles != ""]):
-            yield from _quantities(point, str(role), rows)
+class Handshakes(Subject):
+    """TLS handshakes that brokers completed, and clients that tried in vain."""
+
+    name = "handshakes"
+    texts, numbers = ("kind", "client"), ("latency_s", "rx_bytes", "tx_bytes", "attempts")
+
+    def quantities(self, tables: Tables) -> Iterator[Quantity]:
+        """What summary.csv says of the handshakes of devices, and of those of each role."""
+        for point, own in tables.handshakes.groupby("point"):
+            roles = roles_of(own["client"])
+            yield from _quantities(point, "", own[~roles.isin(NO_DEVICES)])
+            for role, rows in own[roles != ""].groupby(roles[roles != ""]):
+                yield from _quantities(point, str(role), rows)
+
+    def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
+        """Prints what handshakes cost, one row for each point and role; nothing without any."""
+        title, table = _table(tables, summary)
+        if table.rows:
+            print_table(title, table.head, table.rows, texts=("role",))
+
+    def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+        """The same in the report."""
+        title, table = _table(tables, summary)
+        if table.rows:
+            yield Section("TLS handshakes", sentence(title), tables=[table])
 
 
 def _name(role: str, quantity: str) -> str:
@@ -93,17 +114,3 @@ def _failures(rows: pd.DataFrame) -> list[str]:
     """The cells of FAILURES, over all repetitions."""
     failed, clients = int((rows["kind"] == FAILED).sum()), len(rows.drop_duplicates(["run", "client"]))
     return [f"{max(rows['attempts'].sum() - (len(rows) - failed), 0):,.0f}", f"{failed:,} of {clients:,}"]
-
-
-def print_summary(tables: Tables, summary: pd.DataFrame) -> None:
-    """Prints what handshakes cost, one row for each point and role; nothing without any."""
-    title, table = _table(tables, summary)
-    if table.rows:
-        print_table(title, table.head, table.rows, texts=("role",))
-
-
-def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
-    """The same in the report."""
-    title, table = _table(tables, summary)
-    if table.rows:
-        yield Section("TLS handshakes", sentence(title), tables=[table])

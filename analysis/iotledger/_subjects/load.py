@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from typing import Any, Iterator, NamedTuple, Sequence
+from typing import TYPE_CHECKING, Any, Iterator, NamedTuple, Sequence
 
 import numpy as np
 import pandas as pd
@@ -14,9 +14,12 @@ from .._base.text import human, percent
 from .._figures import figures
 from .._figures.report_figures import Figure, over_time, shortened, step_edges, title
 from .._figures.report_page import Section, Table
-from .._store.measures import KINDS
-from .._store.tables import Tables
 from . import events
+from .outcomes import Activity
+from .subject import Subject
+
+if TYPE_CHECKING:
+    from .tables import Tables
 
 # What the kinds of load.csv are called, and to which family they belong.
 NAMES = {"cpu": "the CPU of {}", "thread": "a thread of {}", "disk": "the disk of {}", "sending": "the link from {}",
@@ -25,6 +28,44 @@ NAMES = {"cpu": "the CPU of {}", "thread": "a thread of {}", "disk": "the disk o
 FAMILIES = {"core": ("cpu", "thread"), "link": ("sending", "receiving", "trunk"), "disk": ("disk",)}
 FULL = 0.9  # of the time busy; a wait grows as 1 / (1 - busy), so it is ten times the work there
 MOST_LINES = 5  # in the terminal
+
+
+class Load(Subject):
+    """Samples of the busiest cores, links, disks and queues."""
+
+    name = "load"
+    texts, numbers = ("kind", "role", "node", "queue"), ("begin_s", "time_s", "busy", "wait_s")
+
+    def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
+        """Names what was full, where anything was."""
+        full = [(point, found[0]) for point, found in of_points(tables).items() if found and found[0].busy >= FULL]
+        for point, use in full[:MOST_LINES]:
+            place = ", ".join(f"{name} {value}" for name, value in zip(tables.names, tables.values[point]))
+            print(f"bottleneck: {use.name} is busy {percent(use.busy)} of the time{place and f' ({place})'}")
+        if len(full) > MOST_LINES:
+            print(f"bottleneck: the report names those of {len(full) - MOST_LINES} more")
+
+    def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+        """The fullest core, link, disk and queue of each point, and the same over time."""
+        found = {point: own for point, own in of_points(tables).items() if own}
+        if not found:
+            return
+        families = [family for family in FAMILIES if any(fullest(own, family) for own in found.values())]
+        head = [*tables.names, "bottleneck", *(f"fullest {family}" for family in families), "longest queue"]
+        cells = [[*tables.values[point], own[0].name if own[0].busy >= FULL else "nothing is full",
+                  *(_tell(fullest(own, family)) for family in families), _tell_queue(own)]
+                 for point, own in found.items()]
+        drawn = sorted(sorted(found, key=lambda point: -found[point][0].busy)[:len(figures.CURVE_COLOURS)])
+        labels = {point: tables.labels(pd.DataFrame({"point": drawn}))[point] or "run 1" for point in drawn}
+        yield Section(
+            "Bottlenecks",
+            f"How much of the time the fullest of each kind was busy while there was work, and the longest wait in any "
+            f"queue. From {percent(FULL)} on it is full. Over time: the first run"
+            f"{'' if len(found) == 1 else ' of each point' if len(drawn) == len(found) else ' of the fullest points'}. "
+            f"{tables.tell_clock()}".strip(),
+            dict(_over_time(tables, labels)),
+            list(zip(labels.values(), figures.CURVE_COLOURS)) if len(drawn) > 1 else [],
+            tables=[Table(head, cells, len(head))])
 
 
 class Use(NamedTuple):
@@ -76,53 +117,22 @@ def fullest(found: Sequence[Use], family: str) -> Use | None:
 def of_points(tables: Tables) -> dict[int, list[Use]]:
     """What was used at each point, from the first to the last operation, message or transaction of each run."""
     runs = tables.load.groupby(["point", "run"]).agg(begin=("begin_s", "min"), end=("time_s", "max")).astype(float)
-    told = [_spans(tables, name) for name in KINDS if name in tables and len(getattr(tables, name))]
+    told = [_spans(tables, activity) for activity in tables.activities if len(tables.rows(activity))]
     if told:
         spans = pd.concat(told).groupby(["point", "run"]).agg({"begin": "min", "end": "max"})
         runs.update(spans[spans["end"] > spans["begin"]])
     return {int(point): uses(rows, runs.loc[point]) for point, rows in tables.load.groupby("point")}
 
 
-def _spans(tables: Tables, name: str) -> pd.DataFrame:
+def _spans(tables: Tables, kind: Activity) -> pd.DataFrame:
     """`begin` and `end` [s] of a table's work, by point and run. Waiting for what fails in the end is no work."""
-    kind, rows = KINDS[name], getattr(tables, name)
-    if name in tables.shares:  # the first and the last row may not be among those that were kept
-        return tables.whole(name).spans
+    rows = tables.rows(kind)
+    if kind.name in tables.shares:  # the first and the last row may not be among those that were kept
+        return tables.whole(kind.name).spans
     ended = kind.ended(rows)
     times = rows[["point", "run"]].assign(
         begin=rows[kind.begin], end=ended.where(kind.is_good(rows) | ended.isna(), rows[kind.begin]))
     return times.groupby(["point", "run"]).agg({"begin": "min", "end": "max"})
-
-
-def print_full(tables: Tables, _summary: pd.DataFrame) -> None:
-    """Names what was full, where anything was."""
-    full = [(point, found[0]) for point, found in of_points(tables).items() if found and found[0].busy >= FULL]
-    for point, use in full[:MOST_LINES]:
-        place = ", ".join(f"{name} {value}" for name, value in zip(tables.names, tables.values[point]))
-        print(f"bottleneck: {use.name} is busy {percent(use.busy)} of the time{place and f' ({place})'}")
-    if len(full) > MOST_LINES:
-        print(f"bottleneck: the report names those of {len(full) - MOST_LINES} more")
-
-
-def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
-    """The fullest core, link, disk and queue of each point, and the same over time."""
-    found = {point: own for point, own in of_points(tables).items() if own}
-    if not found:
-        return
-    families = [family for family in FAMILIES if any(fullest(own, family) for own in found.values())]
-    head = [*tables.names, "bottleneck", *(f"fullest {family}" for family in families), "longest queue"]
-    cells = [[*tables.values[point], own[0].name if own[0].busy >= FULL else "nothing is full",
-              *(_tell(fullest(own, family)) for family in families), _tell_queue(own)] for point, own in found.items()]
-    drawn = sorted(sorted(found, key=lambda point: -found[point][0].busy)[:len(figures.CURVE_COLOURS)])
-    labels = {point: tables.labels(pd.DataFrame({"point": drawn}))[point] or "run 1" for point in drawn}
-    yield Section(
-        "Bottlenecks",
-        f"How much of the time the fullest of each kind was busy while there was work, and the longest wait in any "
-        f"queue. From {percent(FULL)} on it is full. Over time: the first run"
-        f"{'' if len(found) == 1 else ' of each point' if len(drawn) == len(found) else ' of the fullest points'}. "
-        f"{tables.tell_clock()}".strip(),
-        dict(_over_time(tables, labels)), list(zip(labels.values(), figures.CURVE_COLOURS)) if len(drawn) > 1 else [],
-        tables=[Table(head, cells, len(head))])
 
 
 def _tell(use: Use | None) -> str:

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from typing import Any, Iterator, Sequence
+from typing import TYPE_CHECKING, Any, Iterable, Iterator, Sequence
 
 import pandas as pd
 from rich.text import Text
@@ -14,8 +14,13 @@ from .._base.quantities import Quantity, has_intervals
 from .._base.text import human, interval, print_table
 from .._figures import figures, report_figures
 from .._figures.report_page import Card, Section, Table
-from .._store.measures import ANSWERED, ATTACKED, in_order, of_operations
-from .._store.tables import Tables, by_quantity, points_in
+from .._store.measures import ANSWERED, ATTACKED, OK
+from . import course, sequence, slowest
+from .outcomes import Activity
+from .subject import by_quantity, points_in
+
+if TYPE_CHECKING:
+    from .tables import Tables
 
 CAUGHT, MISSED = "tampered-send-caught", "tampered-send-missed"  # events of wrong keys
 MEANINGS = {  # of operations, below the terminal's table; doc/protocols.rst has more
@@ -26,42 +31,94 @@ MEANINGS = {  # of operations, below the terminal's table; doc/protocols.rst has
     "datasend": "a device encrypts data with such a key, and sends it to another device",
     "topic-send": "a device encrypts data with such a key, and sends it to a topic's subscribers",
 }
+# In the order in which tables show them, and the stages of their latency.
+OPERATIONS = ("register", "topic-register", "topic-subscribe", "pubcheck", "datasend", "topic-send")
+PARTS = ("keygen", "crypto", "network", "broker", "device")
 
 
-def quantities(tables: Tables) -> Iterator[Quantity]:
-    """What summary.csv says of operations."""
-    wrong_sends = tables.events[tables.events["event"].isin((CAUGHT, MISSED))]
-    for quantity in of_operations(tables.operations):
-        yield quantity
-        if quantity.name == "pubcheck.success":
-            sends = wrong_sends[wrong_sends["point"] == quantity.point]
-            yield Quantity(quantity.point, "pubcheck.caught", "1", sends["event"] == CAUGHT, sends)
+class Operations(Activity):
+    """Operations of key verification. That a key was found to be wrong is an answer, and attacks take no time."""
 
+    name, chapter = "operations", "Key verification"
+    texts = ("operation", "source", "target", "outcome")
+    numbers = ("start_s", "end_s", "latency_s", *(f"{part}_s" for part in PARTS), "bytes")
+    nouns, group, prefix, words, whom = "operations", "operation", "{}", ("operation", "outcome"), "source"
+    succeeded = "came to an answer"
+    work, workers = "operation", ("device", "broker")
 
-def latencies(tables: Tables) -> dict[str, pd.Series]:
-    """The latencies [s] of the operations that came to an answer, by kind."""
-    answered = tables.operations[tables.operations["outcome"].isin(ANSWERED)]
-    return {name: answered.loc[answered["operation"] == name, "latency_s"]
-            for name in in_order(answered["operation"])}
+    def ended(self, rows: pd.DataFrame) -> pd.Series:
+        return rows["end_s"].mask(rows["outcome"].isin(ATTACKED))
 
+    def is_good(self, rows: pd.DataFrame) -> pd.Series:
+        return rows["outcome"].isin(ANSWERED)
 
-def print_summary(tables: Tables, summary: pd.DataFrame) -> None:
-    """Prints mean latency with its 95 % confidence interval, and outcomes, at each point.
+    def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series]:
+        return {part: rows[f"{part}_s"] for part in PARTS}
 
-    Where keys were wrong, also the share of sends with them that were caught.
-    """
-    ends = tables.whole("operations").ends
-    kinds, found, counts = in_order(ends["operation"]), by_quantity(summary), _outcome_counts(ends)
-    head = [*tables.names, *kinds]
-    rows = [[*tables.values[point], *(_cell(found, counts, point, kind) for kind in kinds)]
-            for point in points_in(summary)]
-    if (summary["quantity"] == "pubcheck.caught").any():
-        head.append("caught")
-        rows = [[*row, _caught_share(found, point)] for row, point in zip(rows, points_in(summary))]
-    print_table(f"mean latency{' ± 95 % confidence interval' * has_intervals(summary)} (operations)", head, rows)
-    for kind in kinds:
-        if kind in MEANINGS:
-            print(f"{kind}: {MEANINGS[kind]}")
+    def count_work(self, tables: Tables) -> pd.Series:
+        counts = tables.count(self.name, ["outcome"]).drop(list(ATTACKED), level="outcome", errors="ignore")
+        return counts.groupby(["point", "run"]).sum()
+
+    def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
+        """Latency, its parts, size and success of each kind of operation; of an attack whether it was refused."""
+        for point, own in rows.groupby("point"):
+            for name in in_order(own["operation"]):
+                meant = own[own["operation"] == name]
+                if meant["outcome"].isin(ATTACKED).all():
+                    yield Quantity(point, f"{name}.refused", "1", meant["outcome"] == "refused", meant)
+                    continue
+                answered = meant[meant["outcome"].isin(ANSWERED)]
+                for quantity, times in {"latency": answered["latency_s"], **self.stages(answered)}.items():
+                    yield Quantity(point, f"{name}.{quantity}", "s", times, answered)
+                yield Quantity(point, f"{name}.bytes", "B", meant["bytes"], meant)
+                yield Quantity(point, f"{name}.success", "1", meant["outcome"] == OK, meant)
+
+    def quantities(self, tables: Tables) -> Iterator[Quantity]:
+        wrong_sends = tables.events[tables.events["event"].isin((CAUGHT, MISSED))]
+        for quantity in super().quantities(tables):
+            yield quantity
+            if quantity.name == "pubcheck.success":
+                sends = wrong_sends[wrong_sends["point"] == quantity.point]
+                yield Quantity(quantity.point, "pubcheck.caught", "1", sends["event"] == CAUGHT, sends)
+
+    def latencies(self, tables: Tables) -> dict[str, pd.Series]:
+        """The latencies [s] of the operations that came to an answer, by kind."""
+        answered = tables.operations[tables.operations["outcome"].isin(ANSWERED)]
+        return {name: answered.loc[answered["operation"] == name, "latency_s"]
+                for name in in_order(answered["operation"])}
+
+    def cards(self, tables: Tables) -> Iterator[Card]:
+        """How many operations there were, and how many failed: that a key was found to be wrong is an answer."""
+        ends = tables.whole("operations").ends
+        failed = ends.loc[~ends["outcome"].isin((*ANSWERED, *ATTACKED)), "count"].sum()
+        yield Card("operations", f"{ends['count'].sum():,}")
+        yield Card("failed", f"{failed:,}", failed > 0)
+
+    def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
+        """Prints mean latency with its 95 % confidence interval, and outcomes, at each point.
+
+        Where keys were wrong, also the share of sends with them that were caught.
+        """
+        ends = tables.whole("operations").ends
+        kinds, found, counts = in_order(ends["operation"]), by_quantity(summary), _outcome_counts(ends)
+        head = [*tables.names, *kinds]
+        rows = [[*tables.values[point], *(_cell(found, counts, point, kind) for kind in kinds)]
+                for point in points_in(summary)]
+        if (summary["quantity"] == "pubcheck.caught").any():
+            head.append("caught")
+            rows = [[*row, _caught_share(found, point)] for row, point in zip(rows, points_in(summary))]
+        print_table(f"mean latency{' ± 95 % confidence interval' * has_intervals(summary)} (operations)", head, rows)
+        for kind in kinds:
+            if kind in MEANINGS:
+                print(f"{kind}: {MEANINGS[kind]}")
+
+    def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+        yield from _show_latency(self.latencies(tables), tables, summary)
+        yield from slowest.show(tables, self, tables.operations)
+        yield from course.over_time(tables, self)
+        yield from course.show_slowest(tables, self, ["operation", "source", "target"])
+        yield from _show_numbers(tables, summary)
+        yield from sequence.show(tables, summary)
 
 
 def _cell(found: dict, counts: pd.DataFrame, point: int, kind: str) -> str | Text:
@@ -96,18 +153,9 @@ def _caught_share(found: dict, point: int) -> str:
     return f"{100 * row['mean']:.3g} % of {int(row['count'])}" if row else ""
 
 
-def cards(tables: Tables) -> Iterator[Card]:
-    """How many operations there were, and how many failed: that a key was found to be wrong is an answer."""
-    ends = tables.whole("operations").ends
-    failed = ends.loc[~ends["outcome"].isin((*ANSWERED, *ATTACKED)), "count"].sum()
-    yield Card("operations", f"{ends['count'].sum():,}")
-    yield Card("failed", f"{failed:,}", failed > 0)
-
-
-def show_latency(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+def _show_latency(found: dict[str, pd.Series], tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     """Latencies and their parts: over the main swept key, or how they are distributed."""
     frame = figures.layout(summary, tables.keys)
-    found = latencies(tables)
     if not found:
         yield Section(note="No operation came to an answer: there is no latency to show.")
         return
@@ -131,7 +179,7 @@ def show_latency(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
                   report_figures.part_legend(every_bar), has_switch=True, is_wide=bool(frame.curve_keys))
 
 
-def show_numbers(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+def _show_numbers(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     """A table of all attacks, and one of each operation."""
     ends = tables.whole("operations").ends
     counts, found = _outcome_counts(ends), by_quantity(summary)
@@ -165,3 +213,10 @@ def _numbers(found: dict[tuple[int, str], dict[str, Any]], point: int, kind: str
               if latency else [""] * 5),
             human(size["mean"], "B") if size else "",
             f"{100 * success['mean']:.4g} %" if success else ""]
+
+
+def in_order(operations: Iterable[str]) -> list[str]:
+    """Operations' names as tables show them: the known ones first, others by name."""
+    names = set(operations)
+    return ([name for name in OPERATIONS if name in names]
+            + sorted(name for name in names if name not in OPERATIONS))

@@ -5,14 +5,17 @@
 
 from __future__ import annotations
 
-from typing import Any, Iterator, Mapping
+from typing import TYPE_CHECKING, Any, Iterator, Mapping
 
 import pandas as pd
 
 from .._base.quantities import Quantity
 from .._base.text import human, print_table
 from .._figures.report_page import Section, Table, sentence
-from .._store.tables import Tables, by_quantity, points_in
+from .subject import by_quantity, points_in
+
+if TYPE_CHECKING:
+    from .tables import Tables
 
 LOST = "telemetry-lost"  # its detail is a count and a cause
 HEARD = "telemetry-heard"  # its detail begins with seconds, or with `never`

@@ -1,82 +1,115 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What is shown of messages and of requests alike: how many came to a good end, and after how long."""
+"""`Activity`: a table of things that begin, and succeed or fail, such as messages, requests or transactions."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-from typing import Iterator
+from typing import TYPE_CHECKING, Iterator, Mapping, Sequence
 
 import pandas as pd
 
+from .._base.quantities import Quantity
 from .._base.text import human, interval, print_table
 from .._figures import figures, report_figures
 from .._figures.report_page import Card, Section, Table
-from .._store.measures import IN_FLIGHT, OK, is_pending
-from .._store.tables import Tables, by_quantity, points_in
-from .._store.whole import Whole
+from .._store.measures import IN_FLIGHT, OK, is_pending, of_ends
+from .subject import Subject, by_quantity, points_in
+
+if TYPE_CHECKING:
+    from .tables import Tables
+
+LATENCY_HEAD = ("mean latency", "p50", "p95", "p99", "max")
 
 
-@dataclass(frozen=True)
-class Subject:
-    """A kind of rows that have a `latency_s` and an `outcome`."""
+class Activity(Subject):
+    """A table whose rows have a `latency_s` and an outcome. Failures, energy and `find` count them."""
 
-    name: str   # in front of its quantities, and of its plot
-    noun: str   # for many of them
-    ratio: str  # its quantity that is 1 for a good end, else 0
-    good: str   # what came to a good end is called
-    bad: str    # and the others
+    is_sampled = True
+    nouns: str  # what its rows are called
+    group = ""  # the column that divides them into flows, if any
+    prefix: str  # in front of the quantities of a flow, whose name replaces {}
+    begin = "start_s"  # the column that says when each began
+    words: Sequence[str] = ("outcome",)  # the columns that say what it was and how it ended
+    whom: str  # the column of the node that is affected if it fails
 
-    @property
-    def _latency_head(self) -> tuple[str, ...]:
-        return ("mean latency", "p50", "p95", "p99", "max")
+    ratio = "success"  # the quantity that is 1 for a success, else 0
+    good, bad = "succeeded", "failed"  # as heads of columns and cards
+    succeeded = ""  # as in "none of 7 messages arrived"; empty: another table tells of the same failures
+    title = heading = note = ""  # of a flow's table in the terminal, and of its section; {} as in `prefix`
 
-    def latencies(self, rows: pd.DataFrame) -> dict[str, pd.Series]:
-        """The latencies [s] of what came to a good end; nothing if nothing did."""
-        found = rows.loc[rows["outcome"] == OK, "latency_s"]
-        return {} if found.empty else {self.name: found}
+    work = ""  # what energy is stated for; empty: for nothing
+    workers: Sequence[str] = ()  # the roles that work for it
 
-    def cards(self, whole: Whole) -> Iterator[Card]:
-        """How many there were, and how many came to no good end."""
-        ends = whole.ends
+    def ended(self, rows: pd.DataFrame) -> pd.Series:
+        """When each ended [s]; no number for what takes no time."""
+        return rows["end_s"]
+
+    def is_good(self, rows: pd.DataFrame) -> pd.Series:
+        """Whether each succeeded."""
+        return rows["outcome"] == OK
+
+    def stages(self, rows: pd.DataFrame) -> Mapping[str, pd.Series]:
+        """What each latency is made of [s], by the names of PART_NAMES; no number where the result does not tell."""
+        return {}
+
+    def flows(self, rows: pd.DataFrame) -> list[tuple[str, pd.DataFrame]]:
+        """The rows by the value of `group`."""
+        return [(str(name), own) for name, own in rows.groupby(self.group, sort=False)] if self.group else [("", rows)]
+
+    def count_work(self, tables: Tables) -> pd.Series:
+        """How much of `work` each run has, however it ended, by point and run."""
+        return tables.count(self.name)
+
+    def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
+        for flow, own in self.flows(rows):
+            yield from of_ends(own, self.prefix.format(flow), self.ratio)
+
+    def latencies(self, tables: Tables) -> dict[str, pd.Series]:
+        """The latencies [s] of the successes, of each flow that has any."""
+        rows = tables.rows(self)
+        return {self.prefix.format(flow): found for flow, own in self.flows(rows)
+                if len(found := own.loc[self.is_good(own), "latency_s"])}
+
+    def cards(self, tables: Tables) -> Iterator[Card]:
+        ends = tables.whole(self.name).ends
         bad = ends.loc[~ends["is_good"] & (ends["outcome"] != IN_FLIGHT), "count"].sum()
-        yield Card(self.noun, f"{ends['count'].sum():,}")
+        yield Card(self.nouns, f"{ends['count'].sum():,}")
         yield Card(self.bad, f"{bad:,}", bad > 0)
 
-    def table(self, tables: Tables, rows: pd.DataFrame, summary: pd.DataFrame) -> Table:
+    def table(self, tables: Tables, flow: str, rows: pd.DataFrame, summary: pd.DataFrame) -> Table:
         """A row for each point: the swept values, how many, the share, the latency, and any messages in flight."""
-        found, cells = by_quantity(summary), []
+        found, name, cells = by_quantity(summary), self.prefix.format(flow), []
         waiting = rows.loc[is_pending(rows), "point"].value_counts()
-        share = tables.shares.get("deliveries" if "group" in rows else "telemetry", 1.0)
+        share = tables.shares.get(self.name, 1.0)
         for point in points_in(rows):
-            ratio, latency = found.get((point, f"{self.name}.{self.ratio}")), found.get((point, f"{self.name}.latency"))
+            ratio, latency = found.get((point, f"{name}.{self.ratio}")), found.get((point, f"{name}.latency"))
             cells.append([*tables.values[point],
                           *([f"{ratio['count']:,}", f"{100 * ratio['mean']:.4g} %"] if ratio else ["0", ""]),
                           *([interval(latency["mean"], latency["ci95"], "s"),
-                             *(human(latency[column], "s") for column in self._latency_head[1:])]
-                            if latency else [""] * len(self._latency_head))])
+                             *(human(latency[column], "s") for column in LATENCY_HEAD[1:])]
+                            if latency else [""] * len(LATENCY_HEAD))])
             if len(waiting):
                 cells[-1].append(f"{'about ' * (share < 1)}{waiting.get(point, 0) / share:,.0f}")
-        head = [*tables.names, self.noun, self.good, *self._latency_head, *(["also in flight"] if len(waiting) else [])]
+        head = [*tables.names, self.nouns, self.good, *LATENCY_HEAD, *(["also in flight"] if len(waiting) else [])]
         return Table(head, cells, len(tables.keys))
 
-    def print_table(self, title: str, tables: Tables, rows: pd.DataFrame, summary: pd.DataFrame) -> None:
-        """Prints the same."""
-        table = self.table(tables, rows, summary)
-        if table.rows:
-            print_table(title, table.head, table.rows)
+    def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
+        for flow, rows in self.flows(tables.rows(self)):
+            if (table := self.table(tables, flow, rows, summary)).rows:
+                print_table(self.title.format(flow), table.head, table.rows)
 
-    def section(self, heading: str, note: str, tables: Tables, rows: pd.DataFrame,
-                summary: pd.DataFrame) -> Section:
-        """The same in the report, with a curve over the main swept key or the distribution of latency."""
-        frame, found = figures.layout(summary, tables.keys), self.latencies(rows)
-        if not found:
-            plots = None
-        elif frame.x_key is None:
-            plots = {self.name: report_figures.distribution(found, self.noun)}
-        else:
-            plots = {self.name: report_figures.latency(summary, frame, self.name, self.noun)}
-        return Section(heading, note, plots,
-                       report_figures.curve_legend(summary, frame) if found else [],
-                       tables=[self.table(tables, rows, summary)])
+    def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+        """The same table for each flow, with a curve over the main swept key or the distribution of latency."""
+        frame, latencies = figures.layout(summary, tables.keys), self.latencies(tables)
+        for flow, rows in self.flows(tables.rows(self)):
+            name = self.prefix.format(flow)
+            if name not in latencies:
+                plots = None
+            elif frame.x_key is None:
+                plots = {name: report_figures.distribution({name: latencies[name]}, self.nouns)}
+            else:
+                plots = {name: report_figures.latency(summary, frame, name, self.nouns)}
+            yield Section(self.heading.format(flow), self.note, plots,
+                          report_figures.curve_legend(summary, frame) if plots else [],
+                          tables=[self.table(tables, flow, rows, summary)])

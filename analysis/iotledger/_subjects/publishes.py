@@ -5,52 +5,44 @@
 
 from __future__ import annotations
 
-from typing import Iterator
+from typing import TYPE_CHECKING, Iterator
 
 import pandas as pd
 
-from .._base.quantities import Quantity
 from .._figures.report_page import Card, Section
-from .._store.measures import of_publishes
-from .._store.tables import Tables
-from .outcomes import Subject
+from . import course, events
+from .outcomes import Activity
 
-NOTE = ("From the call until the broker's acknowledgement; with QoS 0, until the connection had the message. "
-        "Messages that were still under way at the end are left out.")
+if TYPE_CHECKING:
+    from .tables import Tables
 
-
-def _subject(group: str) -> Subject:
-    return Subject(f"{group}.publish", "published messages", "success", "accepted", "refused or lost")
+UNFINISHED = "unfinished"  # the outcome of a message that was still under way at the end
 
 
-def _groups(tables: Tables) -> list[tuple[str, Subject, pd.DataFrame]]:
-    return [(str(group), _subject(str(group)), rows) for group, rows in tables.publishes.groupby("group", sort=False)]
+class Publishes(Activity):
+    """Messages that programmed devices published, without those that were still under way at the end."""
 
+    name, chapter = "publishes", "Devices"
+    texts, numbers = ("group", "node", "outcome"), ("start_s", "latency_s")
+    nouns, group, prefix = "published messages", "group", "{}.publish"
+    words, whom = ("group", "outcome"), "node"
+    good, bad, succeeded = "accepted", "refused or lost", "went through"
+    title, heading = "messages of {}, until the broker's acknowledgement (QoS 0: until sent)", "Messages of {}"
+    note = ("From the call until the broker's acknowledgement; with QoS 0, until the connection had the message. "
+            "Messages that were still under way at the end are left out.")
 
-def quantities(tables: Tables) -> Iterator[Quantity]:
-    """What summary.csv says of each group's messages."""
-    return of_publishes(tables.publishes)
+    def prepare(self, tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:
+        return rows[rows["outcome"] != UNFINISHED]
 
+    def ended(self, rows: pd.DataFrame) -> pd.Series[float]:
+        return rows["start_s"] + rows["latency_s"].fillna(0.0)
 
-def latencies(tables: Tables) -> dict[str, pd.Series[float]]:
-    """The latencies [s] of the messages that went through, of each group that has any."""
-    return {name: values for _, subject, rows in _groups(tables) for name, values in subject.latencies(rows).items()}
+    def cards(self, tables: Tables) -> Iterator[Card]:
+        if len(tables.publishes):
+            yield from super().cards(tables)
 
-
-def cards(tables: Tables) -> Iterator[Card]:
-    """How many messages all groups published, and how many did not go through; nothing without any."""
-    if len(tables.publishes):
-        yield from _subject("").cards(tables.whole("publishes"))
-
-
-def print_summary(tables: Tables, summary: pd.DataFrame) -> None:
-    """Prints the share that went through and the latency at each point, a table for each group."""
-    for group, subject, rows in _groups(tables):
-        subject.print_table(f"messages of {group}, until the broker's acknowledgement (QoS 0: until sent)",
-                            tables, rows, summary)
-
-
-def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
-    """The same in the report."""
-    for group, subject, rows in _groups(tables):
-        yield subject.section(f"Messages of {group}", NOTE, tables, rows, summary)
+    def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+        yield from super().show(tables, summary)
+        if len(tables.publishes):
+            yield from course.over_time(tables, self)
+        yield from events.show_log(tables)

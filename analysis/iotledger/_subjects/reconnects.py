@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import math
 import re
-from typing import Any, Iterator, Mapping
+from typing import TYPE_CHECKING, Any, Iterator, Mapping
 
 import numpy as np
 import pandas as pd
@@ -19,7 +19,10 @@ from .._base.quantities import Quantity
 from .._base.text import human, print_table
 from .._figures import figures, report_figures
 from .._figures.report_page import Section, Table, sentence
-from .._store.tables import Tables, by_quantity, points_in, roles_of
+from .subject import by_quantity, points_in, roles_of
+
+if TYPE_CHECKING:
+    from .tables import Tables
 
 BROKER = r"broker\d*"
 FIRST_BROKER = "broker"  # the bridges of the others are its clients, and it is nobody's

@@ -5,57 +5,71 @@
 
 from __future__ import annotations
 
-from typing import Iterator
+from typing import TYPE_CHECKING, Iterator
 
 import pandas as pd
 
 from .._base.quantities import Quantity
 from .._figures import figures, report_figures
-from .._figures.report_page import Card, Section
-from .._store.measures import of_requests
-from .._store.tables import Tables
-from .outcomes import Subject
+from .._figures.report_page import Section
+from .._store.measures import steps
+from . import slowest
+from .outcomes import Activity
 
-REQUESTS = Subject("request", "requests", "success", "done", "not done")
+if TYPE_CHECKING:
+    from .tables import Tables
 
 MAPS = {"request-map": ("request.latency", "Latency of a request"),
         "cpu-map": ("peer.cpu_time", "Core-time of a peer"),
         "sent-map": ("peer.sent", "Sent by a peer")}
 
-
-def quantities(tables: Tables) -> Iterator[Quantity]:
-    """What summary.csv says of requests."""
-    return of_requests(tables.requests)
-
-
-def latencies(tables: Tables) -> dict[str, pd.Series]:
-    """The latencies [s] of the requests that were done; nothing if none was."""
-    return REQUESTS.latencies(tables.requests)
-
-
-def cards(tables: Tables) -> Iterator[Card]:
-    """How many requests there were, and how many were not done."""
-    return REQUESTS.cards(tables.whole("requests"))
+# The steps of the paper's figure 4, as parts of the latency: each ends when its column says.
+# Those by way of a gateway take no time without one, nor storing and retrieving data without a store.
+REQUEST_STEPS = {"to-broker": "broker_s", "to-gateway": "gateway_s", "gateway": "forwarded_s",
+                 "query": "queried_s", "store": "stored_s", "ask": "requested_s",
+                 "ask-order": "request_ordered_s",
+                 "ask-commit": "request_committed_s", "ask-notice": "request_notified_s",
+                 "ask-fetch": "request_fetched_s", "retrieve": "retrieved_s", "act": "acted_s",
+                 "answer": "responded_s",
+                 "answer-order": "response_ordered_s", "answer-commit": "response_committed_s",
+                 "answer-notice": "response_notified_s", "answer-fetch": "response_fetched_s",
+                 "answer-delivery": "delivered_s"}
 
 
-def print_summary(tables: Tables, summary: pd.DataFrame) -> None:
-    """Prints how many requests were done at each point, and how long they took."""
-    REQUESTS.print_table("requests for services, from the look into the registry to the fetched response",
-                         tables, tables.requests, summary)
+class Requests(Activity):
+    """Requests for services of the platform."""
 
+    name, chapter = "requests", "Platform"
+    texts, numbers = ("outcome", "code", "application"), ("start_s", *REQUEST_STEPS.values(), "latency_s")
+    nouns, prefix, words, whom = "requests", "request", ("outcome", "code"), "application"
+    good, bad, succeeded = "done", "not done", "were done"
+    title = "requests for services, from the look into the registry to the fetched response"
+    heading, note = "Requests for services", "From the look into the registry to the fetched response."
+    work, workers = "request", ("application", "provider", "gateway")
 
-def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
-    """The same in the report, and the steps."""
-    yield REQUESTS.section("Requests for services", "From the look into the registry to the fetched response.",
-                           tables, tables.requests, summary)
-    frame = figures.layout(summary, tables.keys)
-    maps = {name: report_figures.surface(summary, frame, quantity, heading)
-            for name, (quantity, heading) in MAPS.items()}
-    if maps := {name: figure for name, figure in maps.items() if figure}:
-        yield Section("Requests and what they cost, over both swept keys",
-                      "Means. What a peer spends includes what it tells the devices of each other.", maps)
-    if bars := figures.bars(summary, frame, REQUESTS.name):
-        yield Section("The steps of a request", "Mean steps of the requests that were done, which add up to the "
-                      "mean latency written above each bar.",
-                      {"steps": report_figures.parts(bars, "Mean of all requests", frame.title)},
-                      report_figures.part_legend(bars), has_switch=True, is_wide=bool(frame.curve_keys))
+    def ended(self, rows: pd.DataFrame) -> pd.Series:
+        return rows["start_s"] + rows["latency_s"]
+
+    def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series]:
+        return steps(rows, self.begin, REQUEST_STEPS)
+
+    def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
+        yield from super().measure(tables, rows)
+        for point, own in rows[self.is_good(rows)].groupby("point"):
+            for stage, times in self.stages(own).items():
+                yield Quantity(point, f"request.{stage}", "s", times, own)
+
+    def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+        yield from super().show(tables, summary)
+        frame = figures.layout(summary, tables.keys)
+        maps = {name: report_figures.surface(summary, frame, quantity, heading)
+                for name, (quantity, heading) in MAPS.items()}
+        if maps := {name: figure for name, figure in maps.items() if figure}:
+            yield Section("Requests and what they cost, over both swept keys",
+                          "Means. What a peer spends includes what it tells the devices of each other.", maps)
+        if bars := figures.bars(summary, frame, self.prefix):
+            yield Section("The steps of a request", "Mean steps of the requests that were done, which add up to the "
+                          "mean latency written above each bar.",
+                          {"steps": report_figures.parts(bars, "Mean of all requests", frame.title)},
+                          report_figures.part_legend(bars), has_switch=True, is_wide=bool(frame.curve_keys))
+        yield from slowest.show(tables, self, tables.requests)

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Any, Iterator, Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Iterator, Mapping, Sequence
 
 import numpy as np
 import pandas as pd
@@ -16,11 +16,14 @@ from .._base.text import LEAST_SHARE, human, percent, scale_for
 from .._figures import figures
 from .._figures.figures import Curve, Frame
 from .._figures.report_figures import Figure, in_bytes, over_key, over_time, shortened, step_edges, title
-from .._figures.report_page import Section, Table, name_first_run
-from .._store import records
-from .._store.measures import PROGRAMS, TOTALS
-from .._store.tables import Tables, by_quantity, points_in
-from . import events
+from .._figures.report_page import Section, Table
+from .._store import idle_samples, records
+from . import energy, events
+from .subject import Subject, by_quantity, name_first_run, points_in
+from .usage import JOULES, PROGRAMS, TOTALS, measured, of_energy, of_hosts, of_nodes
+
+if TYPE_CHECKING:
+    from .tables import Tables
 
 BESIDE_NODES = (*PROGRAMS, "system")  # and what a machine uses all the time, under the machine's name
 
@@ -42,12 +45,42 @@ SERIES = (("cpu_util", "CPU of the host", False),
           ("disk_read_bytes", "Disk, read", True))
 DASHES = {"solid": "solid", "dot": "dotted", "dash": "dashed", "dashdot": "dash-dotted", "longdash": "long-dashed",
           "longdashdot": "long-dash-dotted"}  # lines that plotly.js has, in words
+DEVICE = "device"  # a role of which each node has one row of resources; others have a course
 
 
-def quantities(tables: Tables) -> Iterator[Quantity]:
-    """What summary.csv says of resources; memory only of roles of which some is known."""
-    return (quantity for quantity in tables.usage(tables.resources)
-            if not quantity.name.endswith(".memory") or (quantity.values > 0).any())
+class Resources(Subject):
+    """Samples of what nodes used."""
+
+    name = "resources"
+    texts = ("node", "role")
+    numbers = ("time_s", "cpu_util", "memory_bytes", "process_cpu_s", "measured_s",
+               *(column for _, column in (*TOTALS, *JOULES)))
+    is_sampled = True
+
+    def read(self, tables: Tables) -> pd.DataFrame:
+        """Adds `begin_s`, where a row begins, and its number of samples."""
+        rows = super().read(tables)
+        before = rows.groupby(["point", "run", "node", "role"], sort=False)["time_s"].shift(1)
+        return rows.assign(begin_s=before.fillna(0.0), **{idle_samples.SAMPLES: idle_samples.count})
+
+    def is_needed(self, rows: pd.DataFrame) -> pd.Series:
+        return rows["role"] != DEVICE
+
+    def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
+        return _of_samples(tables, rows[rows["role"] == DEVICE].assign(begin_s=0.0))
+
+    def quantities(self, tables: Tables) -> Iterator[Quantity]:
+        """What summary.csv says of resources; memory only of roles of which some is known."""
+        yield from (quantity for quantity in _of_samples(tables, tables.resources)
+                    if not quantity.name.endswith(".memory") or (quantity.values > 0).any())
+        yield from energy.quantities(tables)
+
+    def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
+        energy.print_summary(tables, summary)
+
+    def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+        yield from show(tables, summary)
+        yield from energy.show(tables, summary)
 
 
 def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
@@ -161,3 +194,10 @@ def _series(resources: pd.DataFrame, node: str, column: str, is_rate: bool, colo
             "name": node, "legendgroup": node,
             "line": {"shape": "vh", "color": colour, "width": 1.6},  # a value is of the time before it
             "hovertemplate": f"{node}: %{{y}} at %{{x}}s<extra></extra>"}
+
+
+def _of_samples(tables: Tables, samples: pd.DataFrame) -> Iterator[Quantity]:
+    """What summary.csv says of some nodes' resources: of a ledger's workload, if there is one."""
+    samples = measured(samples)
+    yield from of_nodes(samples, tables.workload) if tables.has_workload else of_hosts(samples)
+    yield from of_energy(samples)

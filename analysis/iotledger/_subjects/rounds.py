@@ -5,14 +5,17 @@
 
 from __future__ import annotations
 
-from typing import Iterator
+from typing import TYPE_CHECKING, Iterator
 
 import pandas as pd
 
 from .._base.quantities import half_width, mean_of
 from .._base.text import print_table
 from .._figures.report_page import Section, Table, sentence
-from .._store.tables import Tables
+from .subject import Subject
+
+if TYPE_CHECKING:
+    from .tables import Tables
 
 # Caliper's columns: how repetitions are joined, and the digits that Caliper shows.
 COUNTS = ("Succ", "Fail")
@@ -21,6 +24,22 @@ MEANS = (("Asked Rate (TPS)", 1), ("Send Rate (TPS)", 1), ("Max Latency (s)", 2)
 EXTREMES = {"Max Latency (s)": max, "Min Latency (s)": min}
 COLUMNS = ("Name", *COUNTS, *(name for name, _ in MEANS))
 NOTHING = "-"  # as Caliper shows what is not defined
+
+
+class Rounds(Subject):
+    """Rounds of a ledger's workload, as Caliper reports them."""
+
+    name, chapter = "caliper", "Ledger"
+    texts, numbers = COLUMNS[:1], COLUMNS[1:]
+
+    def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
+        """Prints Caliper's table, one row a round; of a sweep, one a point and round."""
+        print_table(_title(tables), *_shown(tables), texts=("Name",))
+
+    def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+        """The same in the report."""
+        yield Section("Rounds", sentence(_title(tables)), tables=[
+            Table(*_shown(tables), len(tables.keys) + 1)])
 
 
 def rows_of(tables: Tables) -> list[list[str]]:
@@ -64,14 +83,3 @@ def _title(tables: Tables) -> str:
         return "rounds, as Caliper reports them"
     return (f"rounds, as Caliper reports them: sums and extremes of {repetitions} repetitions, "
             "mean rates and latency ± 95 % confidence interval")
-
-
-def print_rounds(tables: Tables, _summary: pd.DataFrame) -> None:
-    """Prints Caliper's table, one row a round; of a sweep, one a point and round."""
-    print_table(_title(tables), *_shown(tables), texts=("Name",))
-
-
-def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
-    """The same in the report."""
-    yield Section("Rounds", sentence(_title(tables)), tables=[
-        Table(*_shown(tables), len(tables.keys) + 1)])

@@ -17,7 +17,7 @@ import math
 import re
 from dataclasses import dataclass
 from html import escape
-from typing import Iterator, Sequence
+from typing import TYPE_CHECKING, Iterator, Sequence
 
 import pandas as pd
 from markupsafe import Markup
@@ -25,7 +25,9 @@ from markupsafe import Markup
 from .._base.text import human
 from .._figures.report_page import Section
 from .._store import columns
-from .._store.tables import Tables
+
+if TYPE_CHECKING:
+    from .tables import Tables
 
 MAX_DEVICES = 8  # beside each other
 BROKER = "broker"

@@ -9,7 +9,7 @@ Both are of what succeeded, in all repetitions together. The parts are means, so
 from __future__ import annotations
 
 import math
-from typing import Iterator, Mapping, NamedTuple
+from typing import TYPE_CHECKING, Iterator, Mapping, NamedTuple
 
 import numpy as np
 import numpy.typing as npt
@@ -19,19 +19,17 @@ from .._base.text import human
 from .._figures import report_figures
 from .._figures.figures import PART_NAMES, Bar, spoken, title_of
 from .._figures.report_page import Section, Table
-from .._store.measures import KINDS, PARTS, REQUEST_STEPS
-from .._store.tables import Tables
-from . import streams, telemetry
+from .outcomes import Activity
+
+if TYPE_CHECKING:
+    from .tables import Tables
 
 ONE_IN = 100  # is among the slowest
 SLOWEST, REST = "slowest 1 %", "the rest"
-OTHER_ROUNDS = ("devices", "platform", "keyVerification")  # that are no workload's, and so not in caliper.csv
 MOST_DRAWN = 24  # points in a plot
 MOST_NARROW = 3  # points in a plot that stands beside others
 MOST_OPEN = 40  # rows of a table that is not folded away
 SAME = 1e-9  # [s], the simulator's resolution: latencies that differ by less are equal
-
-Parts = Mapping[str, pd.Series]  # [s] of each row, by a name in PART_NAMES
 
 
 class Group(NamedTuple):
@@ -51,63 +49,7 @@ class Split(NamedTuple):
     rest: Group | None  # none if there is only one
 
 
-def show_operations(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
-    """Of each operation of key verification."""
-    rows = tables.operations
-    yield from _show(tables, "operations", "operations", "operation", rows, {part: rows[f"{part}_s"] for part in PARTS})
-
-
-def show_telemetry(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
-    """Of published messages."""
-    rows = tables.telemetry
-    yield from _show(tables, "telemetry", "messages", "", rows, telemetry.parts_of(rows),
-                     "Waiting in the publisher counts as the way to the broker, and bridges count as the broker.")
-
-
-def show_requests(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
-    """Of requests for services of the platform."""
-    yield from _show(tables, "requests", "requests", "", tables.requests, _steps(tables.requests, REQUEST_STEPS))
-
-
-def show_streams(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
-    """Of the time until viewers have a picture."""
-    yield from _show(tables, "streams", "viewings", "", tables.streams, _steps(tables.streams, streams.STEPS))
-
-
-def show_transactions(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
-    """Of each round, but for those that only prepare others."""
-    rows = tables.transactions
-    rows = rows[rows["round"].isin((*tables.caliper["Name"], *OTHER_ROUNDS))]
-    if len(rows):
-        yield from _show(tables, "transactions", "transactions", "round", rows, _stages(tables, rows),
-                         "The commit lasts until the client has heard of it. With several channels it includes the "
-                         "wait for the block.")
-
-
-def _steps(rows: pd.DataFrame, ends: Mapping[str, str]) -> Parts:
-    """Parts that follow each other from `start_s` on. @param ends the column that says when each ended"""
-    return {step: rows[end] - rows[begin] for (step, end), begin in zip(ends.items(), ("start_s", *ends.values()))}
-
-
-def _stages(tables: Tables, rows: pd.DataFrame) -> Parts:
-    """Of transactions and queries. With several channels the commit is not divided: a row does not name its own."""
-    place = ["point", "run", "number"]
-    blocks = tables.blocks.drop_duplicates([*place, "channel"])
-    blocks = blocks[blocks["point"].map(blocks.groupby("point")["channel"].nunique()) == 1]
-    blocks = blocks.astype(dict.fromkeys(place, float))
-    own = rows[["point", "run", "block"]].astype(float).merge(
-        blocks, "left", left_on=["point", "run", "block"], right_on=place).set_index(rows.index)
-    times = rows.assign(start_s=rows["submit_s"])
-    times["cut_s"] = np.fmin(np.fmax(own["cut_s"].astype(float), rows["ordered_s"]), rows["end_s"])
-    times["agreed_s"] = np.fmin(np.fmax(own["agreed_s"].astype(float), times["cut_s"]), rows["end_s"])
-    steps = _steps(times, {"retry": "attempt_s", "endorse": "endorsed_s", "submit": "ordered_s", "cut": "cut_s",
-                           "agree": "agreed_s", "commit": "end_s"})
-    is_read = rows["kind"] == "read"
-    return {**{step: values.mask(is_read, 0.0) for step, values in steps.items()},
-            "evaluate": rows["latency_s"].where(is_read, 0.0)}
-
-
-def _split(rows: pd.DataFrame, is_good: pd.Series, by: str, parts: Parts) -> Iterator[Split]:
+def _split(rows: pd.DataFrame, is_good: pd.Series, by: str, parts: Mapping[str, pd.Series]) -> Iterator[Split]:
     """Takes the slowest 1 %, rounded up, from the rest. @param by the column of the rows' kinds, if there are kinds"""
     latencies, good = rows["latency_s"].to_numpy(dtype=float), is_good.to_numpy(dtype=bool)
     times = {name: values.to_numpy(dtype=float) for name, values in parts.items()}
@@ -126,9 +68,11 @@ def _split(rows: pd.DataFrame, is_good: pd.Series, by: str, parts: Parts) -> Ite
             yield Split(int(point), kind, group(places[rest:]), group(places[:rest]) if rest else None)
 
 
-def _show(tables: Tables, table: str, nouns: str, by: str, rows: pd.DataFrame, parts: Parts,
-          note: str = "") -> Iterator[Section]:
-    found = list(_split(rows, KINDS[table].is_good(rows), by, parts))
+def show(tables: Tables, activity: Activity, rows: pd.DataFrame, note: str = "",
+         parts: Mapping[str, pd.Series] | None = None) -> Iterator[Section]:
+    """The section of some rows of a table, for each of their flows. @param note on their stages"""
+    nouns, by, parts = activity.nouns, activity.group, parts or activity.stages(rows)
+    found = list(_split(rows, activity.is_good(rows), by, parts))
     if not found:
         return
     shown = [part for part in parts if any(group.parts.get(part, 0.0) >= SAME
@@ -145,7 +89,7 @@ def _show(tables: Tables, table: str, nouns: str, by: str, rows: pd.DataFrame, p
     is_folded = len(cells) > MOST_OPEN
     yield Section(
         f"The slowest 1 % of {nouns}, beside the rest",
-        f"Of those that succeeded{', in a random part of the rows' * (table in tables.shares)}. "
+        f"Of those that succeeded{', in a random part of the rows' * (activity.name in tables.shares)}. "
         + (f"The parts are means, and add up to the mean latency. {note}".strip() if shown else
            "This result does not have the parts of their latency."),
         {f"slowest-{nouns}-{number}": report_figures.parts(own, heading, across)

@@ -5,47 +5,55 @@
 
 from __future__ import annotations
 
-from typing import Iterator
+from typing import TYPE_CHECKING, Iterator
 
 import pandas as pd
 
 from .._base.quantities import Quantity
-from .._figures.report_page import Card, Section
-from .._store.measures import KINDS
-from .._store.tables import Tables
-from .outcomes import Subject
+from .._figures.report_page import Section
+from .._store.measures import message_ended
+from . import course, outages, slowest
+from .outcomes import Activity
 
-MESSAGES = Subject("telemetry", "messages", "delivery", "delivered", "lost")
-
-
-def quantities(tables: Tables) -> Iterator[Quantity]:
-    """What summary.csv says of telemetry."""
-    return KINDS["telemetry"].quantities(tables.telemetry)
+if TYPE_CHECKING:
+    from .tables import Tables
 
 
-def latencies(tables: Tables) -> dict[str, pd.Series]:
-    """The latencies [s] of the messages that arrived; nothing if none did."""
-    return MESSAGES.latencies(tables.telemetry)
+class Telemetry(Activity):
+    """Messages between the nodes of `traffic`, once for each subscriber."""
 
+    name, chapter = "telemetry", "Telemetry"
+    texts, numbers = ("outcome", "publisher", "cause"), ("sent_s", "latency_s", "to_broker_s", "in_broker_s")
+    has_only_times = True
+    nouns, prefix, begin, whom = "messages", "telemetry", "sent_s", "publisher"
+    ratio, good, bad, succeeded = "delivery", "delivered", "lost", "arrived"
+    title = "telemetry: a message counts once for each of its subscribers"
+    heading, note = "Telemetry", "From publish to receipt. A message counts once for each of its subscribers."
+    work, workers = "reading", ("publisher", "subscriber", "broker")
 
-def parts_of(rows: pd.DataFrame) -> dict[str, pd.Series]:
-    """What the latencies of some messages are made of [s]; no numbers where a result does not tell."""
-    return {"to-broker": rows["to_broker_s"], "in-broker": rows["in_broker_s"],
-            "to-subscriber": rows["latency_s"] - rows["to_broker_s"] - rows["in_broker_s"]}
+    def ended(self, rows: pd.DataFrame) -> pd.Series:
+        return message_ended(rows)
 
+    def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series]:
+        return {"to-broker": rows["to_broker_s"], "in-broker": rows["in_broker_s"],
+                "to-subscriber": rows["latency_s"] - rows["to_broker_s"] - rows["in_broker_s"]}
 
-def cards(tables: Tables) -> Iterator[Card]:
-    """How many messages there were, and how many were lost."""
-    return MESSAGES.cards(tables.whole("telemetry"))
+    def count_work(self, tables: Tables) -> pd.Series:
+        counts = tables.count(self.name, ["publisher", "receiver"])
+        return counts.groupby(["point", "run", "publisher"]).max().groupby(["point", "run"]).sum()
 
+    def quantities(self, tables: Tables) -> Iterator[Quantity]:
+        yield from super().quantities(tables)
+        yield from outages.quantities(tables)
 
-def print_summary(tables: Tables, summary: pd.DataFrame) -> None:
-    """Prints the delivery ratio and the latency at each point."""
-    MESSAGES.print_table("telemetry: a message counts once for each of its subscribers", tables,
-                         tables.telemetry, summary)
+    def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
+        super().print_summary(tables, summary)
+        outages.print_outages(tables, summary)
 
-
-def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
-    """The same in the report."""
-    yield MESSAGES.section("Telemetry", "From publish to receipt. A message counts once for each of its "
-                           "subscribers.", tables, tables.telemetry, summary)
+    def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+        yield from super().show(tables, summary)
+        yield from outages.show(tables, summary)
+        yield from slowest.show(tables, self, tables.telemetry, "Waiting in the publisher counts as the way to the "
+                                "broker, and bridges count as the broker.")
+        yield from course.over_time(tables, self)
+        yield from course.show_slowest(tables, self, ["publisher"])

@@ -5,42 +5,125 @@
 
 from __future__ import annotations
 
-from typing import Iterator, Sequence
+from typing import TYPE_CHECKING, Iterator, Sequence
 
 import numpy as np
 import pandas as pd
 
 from .._base.quantities import Quantity, has_intervals
+from .._base.text import print_table
 from .._figures import figures, report_figures
 from .._figures.report_page import Card, Section
-from .._store.measures import of_transactions
-from .._store.tables import Tables
-from . import blocks
-from .outcomes import Subject
+from .._store.measures import steps
+from . import attacks, blocks, conflicts, course, failover, slowest
+from .outcomes import Activity
+
+if TYPE_CHECKING:
+    from .tables import Tables
 
 RATES = (("throughput", "Throughput (TPS)"), ("sendrate", "Send Rate (TPS)"),
          ("askedrate", "Asked Rate (TPS)"))
 STEPS = 100  # of a distribution, of which there may be many
 NOUN = "transactions"
-OF_DEVICES = Subject("devices", NOUN, "success", "succeeded", "failed")  # the round of devices that users programmed
+OF_DEVICES = "devices"  # the round of devices that users programmed
+OTHER_ROUNDS = (OF_DEVICES, "platform", "keyVerification")  # that are no workload's, and so not in caliper.csv
+# The stages of a ledger's transaction: name, begin and end.
+STAGES = (("retry", "submit_s", "attempt_s"), ("endorse", "attempt_s", "endorsed_s"),
+          ("submit", "endorsed_s", "ordered_s"), ("commit", "ordered_s", "committed_s"))
 
 
-def quantities(tables: Tables) -> Iterator[Quantity]:
-    """What summary.csv says of rounds: of those that Caliper reports and of devices', not of what the platform does."""
-    own: dict[tuple[int, str], list[Quantity]] = {}
-    for quantity in of_transactions(tables.transactions):
-        label, _, name = quantity.name.rpartition(".")
-        if name != "retry" or _is_ever_positive(tables, quantity):
-            own.setdefault((quantity.point, label), []).append(quantity)
-    for point, reported in tables.caliper.groupby("point"):
-        for label in reported["Name"].unique():
-            yield from own.pop((point, label), ())
-            rounds = reported[reported["Name"] == label]
-            for quantity, column in RATES:
-                yield Quantity(point, f"{label}.{quantity}", "1/s", rounds[column], rounds)
-    for (_, label), found in own.items():
-        if label == OF_DEVICES.name and tables.has_devices:
-            yield from found
+class Transactions(Activity):
+    """Transactions and queries of a ledger."""
+
+    name, chapter = "transactions", "Ledger"
+    texts = ("round", "client", "operation", "kind", "code")
+    numbers = ("submit_s", "endorsed_s", "ordered_s", "committed_s", "end_s", "latency_s", "envelope_bytes", "block",
+               "attempt_s")
+    nouns, group, prefix, begin, words, whom = NOUN, "round", "{}", "submit_s", ("round", "code"), "client"
+    succeeded = "succeeded"
+    work, workers = "transaction", ("client", "peer", "orderer")
+
+    def prepare(self, tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:
+        """Adds `success`. The commit ends no sooner than the orderer's acknowledgement, which it can overtake."""
+        return rows.assign(
+            success=(rows["code"] == "VALID") | ((rows["kind"] == "read") & (rows["code"] == "OK")),
+            attempt_s=rows["attempt_s"].fillna(rows["submit_s"]),
+            committed_s=rows["committed_s"].mask(rows["committed_s"] < rows["ordered_s"], rows["ordered_s"]))
+
+    def is_good(self, rows: pd.DataFrame) -> pd.Series:
+        return rows["success"]
+
+    def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series]:
+        is_read = rows["kind"] == "read"
+        return {**{stage: (rows[end] - rows[begin]).mask(is_read) for stage, begin, end in STAGES},
+                "evaluate": rows["latency_s"].where(is_read)}
+
+    def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
+        """Latency, its stages, success and size of the transactions and queries of each round."""
+        for (point, label), own in rows.groupby(["point", "round"], sort=False):
+            good = own[own["success"]]
+            yield Quantity(point, f"{label}.latency", "s", good["latency_s"], good)
+            writes = good[good["kind"] == "write"]
+            for stage, begin, end in STAGES:
+                yield Quantity(point, f"{label}.{stage}", "s", writes[end] - writes[begin], writes)
+            reads = good[good["kind"] == "read"]
+            yield Quantity(point, f"{label}.evaluate", "s", reads["latency_s"], reads)
+            yield Quantity(point, f"{label}.success", "1", own["success"], own)
+            endorsed = own[own["envelope_bytes"] > 0]
+            yield Quantity(point, f"{label}.envelope", "B", endorsed["envelope_bytes"], endorsed)
+
+    def quantities(self, tables: Tables) -> Iterator[Quantity]:
+        """Of the rounds that Caliper reports and of devices', not of what the platform does."""
+        own: dict[tuple[int, str], list[Quantity]] = {}
+        for quantity in super().quantities(tables):
+            label, _, name = quantity.name.rpartition(".")
+            if name != "retry" or _is_ever_positive(tables, quantity):
+                own.setdefault((quantity.point, label), []).append(quantity)
+        for point, reported in tables.caliper.groupby("point"):
+            for label in reported["Name"].unique():
+                yield from own.pop((point, label), ())
+                rounds = reported[reported["Name"] == label]
+                for quantity, column in RATES:
+                    yield Quantity(point, f"{label}.{quantity}", "1/s", rounds[column], rounds)
+        for (_, label), found in own.items():
+            if label == OF_DEVICES and tables.has_devices:
+                yield from found
+
+    def latencies(self, tables: Tables) -> dict[str, pd.Series]:
+        """The latencies [s] of what succeeded, by the labels of the rounds in which something did."""
+        good = tables.transactions[tables.transactions["success"]]
+        return {label: good.loc[good["round"] == label, "latency_s"]
+                for label in (*tables.caliper["Name"].unique(), *_of_devices(tables)["round"].unique())
+                if (good["round"] == label).any()}
+
+    def cards(self, tables: Tables) -> Iterator[Card]:
+        """How many transactions and blocks there were, and how many transactions failed."""
+        ends = tables.whole("transactions").ends
+        failed = ends.loc[~ends["is_good"], "count"].sum()
+        yield Card("transactions", f"{ends['count'].sum():,}")
+        yield Card("failed", f"{failed:,}", failed > 0)
+        yield Card("blocks", f"{len(blocks.of_workload(tables)):,}")
+
+    def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
+        if len(rows := _of_devices(tables)):
+            table = self.table(tables, OF_DEVICES, rows, summary)
+            print_table("transactions and queries of devices", table.head, table.rows)
+        failover.print_failover(tables, summary)
+        attacks.print_attacks(tables, summary)
+        conflicts.print_keys(tables, summary)
+
+    def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+        if len(rows := _of_devices(tables)):
+            yield Section("Transactions and queries of devices", tables=[self.table(tables, OF_DEVICES, rows, summary)])
+        for show in (failover.show, attacks.show, conflicts.show):
+            yield from show(tables, summary)
+        yield from _show_latency(self.latencies(tables), tables, summary)
+        rows = tables.transactions[tables.transactions["round"].isin((*tables.caliper["Name"], *OTHER_ROUNDS))]
+        if len(rows):  # without the rounds that only prepare others
+            yield from slowest.show(tables, self, rows, "The commit lasts until the client has heard of it. With "
+                                    "several channels it includes the wait for the block.", _stages(tables, rows))
+        yield from course.over_time(tables, self)
+        yield from course.show_slowest(tables, self, ["round", "operation", "client"])
 
 
 def _is_ever_positive(tables: Tables, quantity: Quantity) -> bool:
@@ -48,43 +131,13 @@ def _is_ever_positive(tables: Tables, quantity: Quantity) -> bool:
     return bool(whole.describe(np.empty(0))["max"] > 0 if whole else (quantity.values > 0).any())
 
 
-def latencies(tables: Tables) -> dict[str, pd.Series]:
-    """The latencies [s] of what succeeded, by the labels of the rounds in which something did."""
-    good = tables.transactions[tables.transactions["success"]]
-    return {label: good.loc[good["round"] == label, "latency_s"]
-            for label in (*tables.caliper["Name"].unique(), *_of_devices(tables)["round"].unique())
-            if (good["round"] == label).any()}
-
-
 def _of_devices(tables: Tables) -> pd.DataFrame:
     rows = tables.transactions
-    return rows[(rows["round"] == OF_DEVICES.name) & tables.has_devices]
+    return rows[(rows["round"] == OF_DEVICES) & tables.has_devices]
 
 
-def print_devices(tables: Tables, summary: pd.DataFrame) -> None:
-    """Prints how many transactions devices sent, how many succeeded and how long they took; nothing without any."""
-    if len(rows := _of_devices(tables)):
-        OF_DEVICES.print_table("transactions and queries of devices", tables, rows, summary)
-
-
-def show_devices(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
-    """The same in the report."""
-    if len(rows := _of_devices(tables)):
-        yield Section("Transactions and queries of devices", tables=[OF_DEVICES.table(tables, rows, summary)])
-
-
-def cards(tables: Tables) -> Iterator[Card]:
-    """How many transactions and blocks there were, and how many transactions failed."""
-    ends = tables.whole("transactions").ends
-    failed = ends.loc[~ends["is_good"], "count"].sum()
-    yield Card("transactions", f"{ends['count'].sum():,}")
-    yield Card("failed", f"{failed:,}", failed > 0)
-    yield Card("blocks", f"{len(blocks.of_workload(tables)):,}")
-
-
-def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+def _show_latency(found: dict[str, pd.Series], tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     """Throughput and latency against the main swept key, the distribution and the stages of latency."""
-    found = latencies(tables)
     if tables.caliper.empty and not found:  # all are the platform's, whose requests say more
         return
     if not found:
@@ -136,3 +189,21 @@ def _distribution(tables: Tables, found: dict[str, pd.Series], is_swept: bool) -
 
 def _shortened(values: list[float], shares: list[float]) -> tuple[list[float], list[float]]:
     return [float(f"{value:.5g}") for value in values], [round(share, 5) for share in shares]
+
+
+def _stages(tables: Tables, rows: pd.DataFrame) -> dict[str, pd.Series]:
+    """Of transactions and queries. With several channels the commit is not divided: a row does not name its own."""
+    place = ["point", "run", "number"]
+    blocks = tables.blocks.drop_duplicates([*place, "channel"])
+    blocks = blocks[blocks["point"].map(blocks.groupby("point")["channel"].nunique()) == 1]
+    blocks = blocks.astype(dict.fromkeys(place, float))
+    own = rows[["point", "run", "block"]].astype(float).merge(
+        blocks, "left", left_on=["point", "run", "block"], right_on=place).set_index(rows.index)
+    times = rows.copy()
+    times["cut_s"] = np.fmin(np.fmax(own["cut_s"].astype(float), rows["ordered_s"]), rows["end_s"])
+    times["agreed_s"] = np.fmin(np.fmax(own["agreed_s"].astype(float), times["cut_s"]), rows["end_s"])
+    found = steps(times, "submit_s", {"retry": "attempt_s", "endorse": "endorsed_s", "submit": "ordered_s", "cut": "cut_s",
+                           "agree": "agreed_s", "commit": "end_s"})
+    is_read = rows["kind"] == "read"
+    return {**{step: values.mask(is_read, 0.0) for step, values in found.items()},
+            "evaluate": rows["latency_s"].where(is_read, 0.0)}

@@ -15,7 +15,7 @@ from typing import Any, Iterable, Iterator, Sequence
 import iotledger as il
 import yaml
 from iotledger._base.points import parse_quantity
-from iotledger._store.tables import REQUEST_STEPS
+from iotledger._subjects.requests import REQUEST_STEPS
 from iotledger._subjects.streams import STEPS as STREAM_STEPS
 
 from . import balance

@@ -1,0 +1,89 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`Subject`: what is known of one result table."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any, Iterable, Iterator, Sequence
+
+import pandas as pd
+
+from .._base.quantities import Quantity
+from .._figures.figures import spoken
+from .._figures.report_page import Card, Section
+
+if TYPE_CHECKING:
+    from .tables import Tables
+
+WHOLE_RUN = "The whole run"
+
+
+class Subject:
+    """A result table: how it is read, and what the summary, the terminal and the report show of it.
+
+    Its methods are called only for results that have the table. By default they show nothing.
+    """
+
+    name: str  # of its file, without .csv
+    chapter = WHOLE_RUN  # its heading in a report that has several
+    texts: Sequence[str] = ()  # the columns that are read
+    numbers: Sequence[str] = ()
+    is_sampled = False  # whether only a random part of a long table is kept; `measure` then sees all rows
+    # Whether its numbers are all times. Up to 15 digits, which are 11 days, pandas' faster parser is exact too.
+    has_only_times = False
+
+    def read(self, tables: Tables) -> pd.DataFrame:
+        """Its rows, as `tables.NAME` has them."""
+        return tables.read(self, self.texts, self.numbers)
+
+    def prepare(self, tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:
+        """Adds columns to some rows that were just read, or leaves rows out."""
+        return rows
+
+    def is_needed(self, rows: pd.DataFrame) -> pd.Series[bool]:
+        """Which rows of a sampled table are always kept: one for each value of its first text."""
+        return ~rows.duplicated(["point", self.texts[0]])
+
+    def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
+        """The quantities that any part of the rows tells without the others."""
+        return iter(())
+
+    def quantities(self, tables: Tables) -> Iterator[Quantity]:
+        """What summary.csv says."""
+        return self.measure(tables, tables.rows(self))
+
+    def cards(self, tables: Tables) -> Iterator[Card]:
+        """The numbers at the top of the report."""
+        return iter(())
+
+    def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
+        """Prints its tables in the terminal."""
+
+    def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+        """Its sections of the report."""
+        return iter(())
+
+
+def roles_of(nodes: pd.Series[str]) -> pd.Series[str]:
+    """The role of each node, as `publisher` of `publisher7`; empty for a name without a number."""
+    return nodes.astype(str).str.extract(r"^(\D*)\d", expand=False).fillna("")
+
+
+def by_quantity(summary: pd.DataFrame) -> dict[tuple[int, str], dict[str, Any]]:
+    """The rows of a summary by point and quantity."""
+    return {(row["point"], row["quantity"]): row for row in summary.to_dict("records")}
+
+
+def points_in(rows: pd.DataFrame) -> Iterable[int]:
+    """The numbers of the points that some rows are of, each once."""
+    return map(int, rows["point"].unique())
+
+
+def name_first_run(tables: Tables, rows: pd.DataFrame) -> str:
+    """A sentence that names the run of `Tables.of_first_run`, if some rows are of several."""
+    if rows.empty or rows["point"].nunique() == 1 and rows["run"].nunique() == 1:
+        return ""
+    values = tables.values[tables.first_run[0]]
+    place = ", ".join(f"{spoken(name)} {value}" for name, value in zip(tables.names, values))
+    return f"Over time: run {tables.first_run[1]}{f' with {place}' if place else ''}. "

@@ -1,0 +1,240 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The merged tables of a sweep, each read as its `Subject` says."""
+
+from __future__ import annotations
+
+from collections import Counter
+from contextlib import contextmanager
+from functools import cached_property
+from pathlib import Path
+from typing import IO, Iterable, Iterator, Sequence
+
+import numpy as np
+import pandas as pd
+
+from .._base import interrupts
+from .._base.points import Point, parse_quantity, short_names
+from .._store import parquet, records
+from .._store.whole import Moments, Whole, measure
+from . import SUBJECTS
+from .events import LOAD_BEGAN
+from .outcomes import Activity
+from .subject import Subject
+
+BY_NAME = {subject.name: subject for subject in SUBJECTS}
+WITHOUT_SWEEP = (Point(1, {}, "0001", ""),)
+MOST_ROWS = 1_000_000  # of a sampled table that are kept: these take about 1 GB of memory
+CHUNK = 250_000  # rows that are read at a time
+
+
+class Tables:
+    """The tables in the folder of a sweep, or of one run as its point 1, each read when it is first asked for.
+
+    `tables.blocks` has the rows of blocks.csv, if any, and `"blocks" in tables` tells whether it is there.
+    Every row has its `point`, the swept values of which are in `values`. Of a sampled table with more than
+    MOST_ROWS rows only a random part is kept, the same each time, for percentiles and distributions: `shares` says
+    how large it is. What counts all rows is in `whole` and `moments`.
+    """
+
+    def __init__(self, folder: Path, points: Sequence[Point] = WITHOUT_SWEEP):
+        self.folder = folder
+        self.points = points
+        self.keys = list(points[0].values)  # that are swept
+        self.names = list(short_names(self.keys).values())  # heads of the keys' columns
+        self.values = {point.number: list(point.values.values()) for point in points}
+        self.shares: dict[str, float] = {}  # of the rows of tables that were too long to be kept
+        self.moments: dict[tuple[int, str], Moments] = {}  # of these tables' quantities, by point and name
+        self._rows: dict[str, pd.DataFrame] = {}
+        self._wholes: dict[str, Whole] = {}
+        self._texts: Counter[tuple[int, str, str, str]] = Counter()  # of devices.csv, if not all of it is kept
+
+    def __contains__(self, name: str) -> bool:
+        return self._path(name).is_file()
+
+    def _path(self, name: str) -> Path:
+        path = self.folder / f"{name}.csv"
+        return path if path.is_file() else path.with_suffix(".parquet")
+
+    @contextmanager
+    def _open(self, name: str) -> Iterator[IO[bytes]]:
+        """A table as CSV, however it is stored."""
+        path = self._path(name)
+        with interrupts.undisguised(), open(path, "rb") if path.suffix == ".csv" else parquet.as_csv(path) as file:
+            yield file
+
+    @property
+    def has_devices(self) -> bool:
+        """Whether users' programs ran on devices."""
+        return "devices" in self or "publishes" in self
+
+    def __getattr__(self, name: str) -> pd.DataFrame:
+        if name not in BY_NAME:
+            raise AttributeError(name)
+        return self.rows(BY_NAME[name])
+
+    def rows(self, subject: Subject) -> pd.DataFrame:
+        """The rows of a table."""
+        if subject.name not in self._rows:
+            self._rows[subject.name] = subject.read(self)
+        return self._rows[subject.name]
+
+    @property
+    def subjects(self) -> list[Subject]:
+        """Those whose tables are there, in the order of the report."""
+        return [subject for subject in SUBJECTS if subject.name in self]
+
+    @property
+    def activities(self) -> list[Activity]:
+        """Those of them whose rows begin and end."""
+        return [subject for subject in self.subjects if isinstance(subject, Activity)]
+
+    def whole(self, name: str) -> Whole:
+        """What all rows of an `Activity` tell together."""
+        rows = getattr(self, name)
+        if name not in self._wholes:  # all were kept
+            self._add_to_whole(BY_NAME[name], rows)
+        return self._wholes[name]
+
+    def _add_to_whole(self, activity: Activity, rows: pd.DataFrame) -> None:
+        if activity.name not in self._wholes:
+            self._wholes[activity.name] = Whole(
+                activity, lambda told: self.of_first_run(told, "ended").assign(ended=lambda own: own["time"]))
+        self._wholes[activity.name].add(rows)
+
+    @cached_property
+    def workload(self) -> pd.DataFrame:
+        """When the transactions of each run were: `begin` and `end` [s] by point and run."""
+        return self.whole("transactions").spans
+
+    def recorded(self, texts: bool) -> list[str]:
+        """The columns that programs named: those of text, or those of numbers."""
+        return [name for name, is_text in self._recorded.items() if is_text == texts]
+
+    @cached_property
+    def _recorded(self) -> dict[str, bool]:
+        return records.types_in(self._path("devices")) if "devices" in self else {}
+
+    def count_texts(self) -> dict[tuple[int, str, str, str], int]:
+        """How often each text was recorded in all rows, by point, group, column and text."""
+        rows = self.devices
+        return self._texts if "devices" in self.shares else records.count_texts(rows, self.recorded(texts=True))
+
+    def pieces(self, name: str, words: Sequence[str], numbers: Sequence[str] = ()) -> Iterator[pd.DataFrame]:
+        """These columns of all rows of a table, with `point` and `run`, piece by piece."""
+        with self._open(name) as file, pd.read_csv(
+                file, usecols=["point", "run", *words, *numbers].__contains__, dtype=dict.fromkeys(words, str),
+                keep_default_na=False, na_values=dict.fromkeys(numbers, [""]), chunksize=CHUNK) as chunks:
+            for rows in chunks:
+                yield rows if "point" in rows else rows.assign(point=1)
+
+    def count(self, name: str, by: Sequence[str] = ()) -> pd.Series:
+        """The number of all rows of a table, by point, run and some columns."""
+        keys = ["point", "run", *by]
+        return pd.concat(rows.groupby(keys).size() for rows in self.pieces(name, by)).groupby(keys).sum()
+
+    @property
+    def has_workload(self) -> bool:
+        """Whether there is a ledger with a workload. Devices that never call it are none, nor are real programs."""
+        return "transactions" in self and not ((self.has_devices or "guests" in self) and self.transactions.empty)
+
+    @cached_property
+    def all_events(self) -> pd.DataFrame:
+        """The rows of events.csv, with those that say when the load began."""
+        return Subject.read(BY_NAME["events"], self)
+
+    @cached_property
+    def _load_began(self) -> pd.Series:
+        """When the load of each point and run began [s]; of those without a ledger, as the run did."""
+        rows = self.all_events[self.all_events["event"] == LOAD_BEGAN]
+        return rows.groupby(["point", "run"])["time_s"].min()
+
+    def of_load(self, rows: pd.DataFrame, column: str) -> pd.Series:
+        """Times of some rows, counted from when the load of their run began."""
+        began = self._load_began.reindex(pd.MultiIndex.from_frame(rows[["point", "run"]])).fillna(0.0)
+        return rows[column] - began.to_numpy()
+
+    def tell_clock(self) -> str:
+        """Says what times count from, where that is not the begin of the run."""
+        return "" if self.first_run not in self._load_began.index else "Times count from when the ledger's workload began."
+
+    @cached_property
+    def first_run(self) -> tuple[int, int]:
+        """The point and the number of the run that is shown over time: the first that has a workload, if any has."""
+        if "transactions" in self:
+            with self._open("transactions") as file:
+                first = pd.read_csv(file, nrows=1)
+            if len(first):
+                return first["point"].iloc[0] if "point" in first else 1, first["run"].iloc[0]
+        return self.points[0].number, 1
+
+    def tell_shares(self) -> str:
+        """Says of which tables only a part was kept, and what that part tells; nothing if all were."""
+        shares = " and ".join(f"{100 * share:.3g} % of {name}.csv" for name, share in self.shares.items())
+        return shares and f"Percentiles and distributions are of a random part of the rows, {shares}; all else is of all."
+
+    def read(self, subject: Subject, words: Sequence[str], numbers: Sequence[str]) -> pd.DataFrame:
+        """Reads these columns, of which only numbers can be missing, and each row's point and run.
+
+        A column that the table has not is empty.
+        """
+        name = subject.name
+        columns = ["point", "run", *words, *numbers]
+        if name not in self:
+            return subject.prepare(self, pd.DataFrame(columns=columns))
+        draw, share, kept = np.random.default_rng(0), 1.0, []
+        types = {**dict.fromkeys(words, str), **dict.fromkeys(numbers if name == "devices" else (), float)}
+        with self._open(name) as file, pd.read_csv(
+                file, usecols=columns.__contains__, dtype=types, keep_default_na=False,
+                na_values=dict.fromkeys(numbers, ["", "nan", "-nan"]), chunksize=CHUNK,
+                float_precision="high" if subject.has_only_times else "round_trip") as chunks:
+            for rows in chunks:
+                # One run has no point, and an earlier release wrote fewer columns.
+                rows = rows.assign(**{column: 1 if column == "point" else "" if column in words else np.nan
+                                      for column in columns if column not in rows})
+                if rows.empty:
+                    rows = rows.astype(dict.fromkeys(numbers, float))
+                rows = subject.prepare(self, rows)
+                lots = pd.Series(draw.random(len(rows)), rows.index).mask(subject.is_needed(rows), 0.0)
+                if share < 1:
+                    self._measure(subject, rows)
+                kept += _below(share, [(rows, lots)])
+                while subject.is_sampled and sum((lots > 0).sum() for _, lots in kept) > MOST_ROWS:
+                    if share == 1:  # what all rows tell has to be known from here on
+                        for part, _ in kept:
+                            self._measure(subject, part)
+                    share /= 2
+                    kept = _below(share, kept)
+        if share < 1:
+            self.shares[name] = share
+        return pd.concat([rows for rows, _ in kept], ignore_index=True)
+
+    def _measure(self, subject: Subject, rows: pd.DataFrame) -> None:
+        """Takes what some rows tell, as not all of their table are kept."""
+        measure(self.moments, subject.measure(self, rows))
+        if isinstance(subject, Activity):
+            self._add_to_whole(subject, rows)
+        elif subject.name == records.TABLE:
+            self._texts.update(records.count_texts(rows, self.recorded(texts=True)))
+
+    def of_first_run(self, rows: pd.DataFrame, column: str) -> pd.DataFrame:
+        """The rows of `first_run`; `time` [s] is @p column, counted from when the load began."""
+        point, run = self.first_run
+        own = rows[(rows["point"] == point) & (rows["run"] == run)]
+        return own.assign(time=self.of_load(own, column))
+
+    def labels(self, rows: pd.DataFrame) -> dict[int, str]:
+        """What tells the points of some rows from each other: the values of the swept keys."""
+        return {int(point): self._label(int(point)) for point in rows["point"].unique()}
+
+    def _label(self, point: int) -> str:
+        values = self.values[point]
+        if len(values) == 1 and parse_quantity(values[0]):
+            return values[0]
+        return ", ".join(f"{name} {value}" for name, value in zip(self.names, values))
+
+
+def _below(share: float, parts: Iterable[tuple[pd.DataFrame, pd.Series]]) -> list[tuple[pd.DataFrame, pd.Series]]:
+    """The rows, and their lots, that were drawn."""
+    return [(rows[lots < share], lots[lots < share]) for rows, lots in parts]
