@@ -102,7 +102,7 @@ def test_distributions_have_a_curve_for_each_point(made_once):
 def test_stages_are_stacked_to_the_whole(made_once):
     plots = plots_of(made_once)
     bars = named(plots["stages-1"])
-    assert list(bars) == ["endorse", "submit", "commit"]
+    assert list(bars) == ["endorse", "submit", "wait for the block"]  # the fake blocks are cut after their commit
     assert bars["endorse"]["y"][0] == pytest.approx(0.2 / 0.8005)
     assert [sum(shares) for shares in zip(*(bar["y"] for bar in bars.values()))] == pytest.approx(
         [1, 1, 1])

@@ -83,7 +83,8 @@ Rows of a round of a ledger's workload are `<label>.<quantity>`, as `create.late
 
 - latency [s] of successful transactions (code VALID) and queries (code OK), from the client's call
   to its outcome, and what it is made of: of transactions `endorse` (call to endorsed), `submit`
-  (endorsed to acknowledged by the orderer) and `commit` (acknowledged to commit status); of queries
+  (endorsed to acknowledged by the orderer), `cut` (until its block was cut), `agree` (until the orderers had agreed
+  on that) and `validate` (until the commit status), with `commit` as the sum of these three; of queries
   `evaluate`, the whole; where transactions were sent again after conflicts, `retry` (call to last attempt);
 - success [1], 1 for a transaction or query that succeeded, else 0, over all of the round;
 - envelope [B], size of the transactions that were endorsed;

@@ -36,7 +36,7 @@ GAP = 2.5  # a time without records that is this many times the usual one interr
 
 
 class Devices(Subject):
-    """What the programs of devices recorded, in the columns that they named."""
+    """What the programs of devices recorded, in the columns that they named. See `named_quantities`."""
 
     name, chapter = "devices", "Devices"
     texts = ("group",)
@@ -47,10 +47,6 @@ class Devices(Subject):
 
     def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
         return records.quantities(rows, tables.recorded(texts=False))
-
-    def quantities(self, tables: Tables) -> Iterator[Quantity]:
-        """None here: `named_quantities` names them after all others, to which they give way."""
-        return iter(())
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
         """Prints the statistics of the recorded numbers; nothing without any."""

@@ -65,6 +65,9 @@ class Activity(Subject):
         for flow, own in self.flows(rows):
             yield from of_ends(own, self.prefix.format(flow), self.ratio)
 
+    def quantities(self, tables: Tables) -> Iterator[Quantity]:
+        return self.measure(tables, tables.rows(self))
+
     def latencies(self, tables: Tables) -> dict[str, pd.Series]:
         """The latencies [s] of the successes, of each flow that has any."""
         rows = tables.rows(self)

@@ -68,10 +68,9 @@ def _split(rows: pd.DataFrame, is_good: pd.Series, by: str, parts: Mapping[str, 
             yield Split(int(point), kind, group(places[rest:]), group(places[:rest]) if rest else None)
 
 
-def show(tables: Tables, activity: Activity, rows: pd.DataFrame, note: str = "",
-         parts: Mapping[str, pd.Series] | None = None) -> Iterator[Section]:
+def show(tables: Tables, activity: Activity, rows: pd.DataFrame, note: str = "") -> Iterator[Section]:
     """The section of some rows of a table, for each of their flows. @param note on their stages"""
-    nouns, by, parts = activity.nouns, activity.group, parts or activity.stages(rows)
+    nouns, by, parts = activity.nouns, activity.group, activity.stages(rows)
     found = list(_split(rows, activity.is_good(rows), by, parts))
     if not found:
         return

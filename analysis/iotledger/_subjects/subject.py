@@ -51,7 +51,7 @@ class Subject:
 
     def quantities(self, tables: Tables) -> Iterator[Quantity]:
         """What summary.csv says."""
-        return self.measure(tables, tables.rows(self))
+        return iter(())
 
     def cards(self, tables: Tables) -> Iterator[Card]:
         """The numbers at the top of the report."""

@@ -25,18 +25,19 @@ RATES = (("throughput", "Throughput (TPS)"), ("sendrate", "Send Rate (TPS)"),
          ("askedrate", "Asked Rate (TPS)"))
 STEPS = 100  # of a distribution, of which there may be many
 NOUN = "transactions"
+LAST_STAGE = "The last stage ends when the client has the commit status."
 OF_DEVICES = "devices"  # the round of devices that users programmed
 OTHER_ROUNDS = (OF_DEVICES, "platform", "keyVerification")  # that are no workload's, and so not in caliper.csv
-# The stages of a ledger's transaction: name, begin and end.
-STAGES = (("retry", "submit_s", "attempt_s"), ("endorse", "attempt_s", "endorsed_s"),
-          ("submit", "endorsed_s", "ordered_s"), ("commit", "ordered_s", "committed_s"))
+# The stages of a transaction, each with the column of its end. The summary's `commit` is the sum of the last three.
+STAGES = {"retry": "attempt_s", "endorse": "endorsed_s", "submit": "ordered_s", "cut": "cut_s", "agree": "agreed_s",
+          "validate": "committed_s"}
 
 
 class Transactions(Activity):
     """Transactions and queries of a ledger."""
 
     name, chapter = "transactions", "Ledger"
-    texts = ("round", "client", "operation", "kind", "code")
+    texts = ("round", "client", "operation", "kind", "code", "channel")
     numbers = ("submit_s", "endorsed_s", "ordered_s", "committed_s", "end_s", "latency_s", "envelope_bytes", "block",
                "attempt_s")
     nouns, group, prefix, begin, words, whom = NOUN, "round", "{}", "submit_s", ("round", "code"), "client"
@@ -44,19 +45,22 @@ class Transactions(Activity):
     work, workers = "transaction", ("client", "peer", "orderer")
 
     def prepare(self, tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:
-        """Adds `success`. The commit ends no sooner than the orderer's acknowledgement, which it can overtake."""
+        """Adds `success` and the times of the block. No stage ends before the one before it, though its event may."""
+        committed = rows["committed_s"].mask(rows["committed_s"] < rows["ordered_s"], rows["ordered_s"])
+        block = _blocks_of(tables, rows)[["cut_s", "agreed_s"]].astype(float)
+        cut = np.fmin(np.fmax(block["cut_s"], rows["ordered_s"].astype(float)), committed.astype(float))
         return rows.assign(
             success=(rows["code"] == "VALID") | ((rows["kind"] == "read") & (rows["code"] == "OK")),
-            attempt_s=rows["attempt_s"].fillna(rows["submit_s"]),
-            committed_s=rows["committed_s"].mask(rows["committed_s"] < rows["ordered_s"], rows["ordered_s"]))
+            attempt_s=rows["attempt_s"].fillna(rows["submit_s"]), committed_s=committed, cut_s=cut,
+            agreed_s=np.fmin(np.fmax(block["agreed_s"], cut), committed.astype(float)))
 
     def is_good(self, rows: pd.DataFrame) -> pd.Series:
         return rows["success"]
 
     def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series]:
         is_read = rows["kind"] == "read"
-        return {**{stage: (rows[end] - rows[begin]).mask(is_read) for stage, begin, end in STAGES},
-                "evaluate": rows["latency_s"].where(is_read)}
+        return {**{stage: times.mask(is_read, 0.0) for stage, times in steps(rows, self.begin, STAGES).items()},
+                "evaluate": rows["latency_s"].where(is_read, 0.0)}
 
     def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
         """Latency, its stages, success and size of the transactions and queries of each round."""
@@ -64,8 +68,9 @@ class Transactions(Activity):
             good = own[own["success"]]
             yield Quantity(point, f"{label}.latency", "s", good["latency_s"], good)
             writes = good[good["kind"] == "write"]
-            for stage, begin, end in STAGES:
-                yield Quantity(point, f"{label}.{stage}", "s", writes[end] - writes[begin], writes)
+            for stage, times in steps(writes, self.begin, STAGES).items():
+                yield Quantity(point, f"{label}.{stage}", "s", times, writes)
+            yield Quantity(point, f"{label}.commit", "s", writes["committed_s"] - writes["ordered_s"], writes)
             reads = good[good["kind"] == "read"]
             yield Quantity(point, f"{label}.evaluate", "s", reads["latency_s"], reads)
             yield Quantity(point, f"{label}.success", "1", own["success"], own)
@@ -120,8 +125,7 @@ class Transactions(Activity):
         yield from _show_latency(self.latencies(tables), tables, summary)
         rows = tables.transactions[tables.transactions["round"].isin((*tables.caliper["Name"], *OTHER_ROUNDS))]
         if len(rows):  # without the rounds that only prepare others
-            yield from slowest.show(tables, self, rows, "The commit lasts until the client has heard of it. With "
-                                    "several channels it includes the wait for the block.", _stages(tables, rows))
+            yield from slowest.show(tables, self, rows, LAST_STAGE)
         yield from course.over_time(tables, self)
         yield from course.show_slowest(tables, self, ["round", "operation", "client"])
 
@@ -161,7 +165,7 @@ def _show_latency(found: dict[str, pd.Series], tables: Tables, summary: pd.DataF
         bars = {"Mean of each round": every_bar}
     yield Section("What the latency is made of",
                   "Mean stages of successful transactions, which add up to the mean latency written above "
-                  "each bar: until endorsed, until acknowledged by the orderer, until committed.",
+                  f"each bar. {LAST_STAGE}",
                   {f"stages-{number}": report_figures.parts(of_round, heading, frame.title)
                    for number, (heading, of_round) in enumerate(bars.items(), 1)},
                   report_figures.part_legend(every_bar), has_switch=True, is_wide=bool(frame.curve_keys))
@@ -191,19 +195,10 @@ def _shortened(values: list[float], shares: list[float]) -> tuple[list[float], l
     return [float(f"{value:.5g}") for value in values], [round(share, 5) for share in shares]
 
 
-def _stages(tables: Tables, rows: pd.DataFrame) -> dict[str, pd.Series]:
-    """Of transactions and queries. With several channels the commit is not divided: a row does not name its own."""
-    place = ["point", "run", "number"]
-    blocks = tables.blocks.drop_duplicates([*place, "channel"])
-    blocks = blocks[blocks["point"].map(blocks.groupby("point")["channel"].nunique()) == 1]
-    blocks = blocks.astype(dict.fromkeys(place, float))
-    own = rows[["point", "run", "block"]].astype(float).merge(
-        blocks, "left", left_on=["point", "run", "block"], right_on=place).set_index(rows.index)
-    times = rows.copy()
-    times["cut_s"] = np.fmin(np.fmax(own["cut_s"].astype(float), rows["ordered_s"]), rows["end_s"])
-    times["agreed_s"] = np.fmin(np.fmax(own["agreed_s"].astype(float), times["cut_s"]), rows["end_s"])
-    found = steps(times, "submit_s", {"retry": "attempt_s", "endorse": "endorsed_s", "submit": "ordered_s", "cut": "cut_s",
-                           "agree": "agreed_s", "commit": "end_s"})
-    is_read = rows["kind"] == "read"
-    return {**{step: values.mask(is_read, 0.0) for step, values in found.items()},
-            "evaluate": rows["latency_s"].where(is_read, 0.0)}
+def _blocks_of(tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:
+    """The row of blocks.csv for each transaction. Earlier releases name no channel: then only a single one is known."""
+    blocks = tables.blocks.drop_duplicates(["point", "run", "channel", "number"]).rename(columns={"number": "block"})
+    only = {point: own.iloc[0] for point, own in blocks.groupby("point")["channel"] if own.nunique() == 1}
+    keys = {"point": float, "run": float, "block": float, "channel": str}
+    own = rows[list(keys)].assign(channel=rows["channel"].where(rows["channel"] != "", rows["point"].map(only)))
+    return own.astype(keys).merge(blocks.astype(keys), "left", list(keys)).set_index(rows.index)

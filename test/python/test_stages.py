@@ -1,0 +1,41 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The stages of a transaction mean the same in the summary and everywhere in the report."""
+
+import iotledger as il
+import pytest
+from iotledger._results import report, summary
+from iotledger._subjects.tables import Tables
+
+STAGES = ["endorse", "submit", "wait for the block", "agree on the block", "validate and commit"]
+
+
+@pytest.fixture(scope="module", params=[1, 2], ids=["one-channel", "two-channels"])
+def result(request):
+    """Each transaction is alone in its block, and so waits for the whole BatchTimeout."""
+    return il.run({"network": {"fidelity": "message"}, "fabric": {"BatchTimeout": "700ms", "channels": request.param},
+                   "workload": {"clients": 2, "rounds": [{
+                       "label": "create", "operation": "CreateAsset", "txNumber": 8,
+                       "rateControl": {"type": "fixed-rate", "opts": {"tps": 0.5}}}]}})
+
+
+def test_the_wait_for_the_block_is_the_batch_timeout(result):
+    mean = result.summary.set_index("quantity")["mean"]
+
+    assert mean["create.cut"] == pytest.approx(0.7, abs=0.03)
+    assert mean[["create.cut", "create.agree", "create.validate"]].sum() == pytest.approx(mean["create.commit"])
+    assert mean[["create.endorse", "create.submit", "create.commit"]].sum() == pytest.approx(mean["create.latency"])
+
+
+def test_the_report_has_one_set_of_stages(result):
+    tables = Tables(result.folder)
+
+    chapters = report.page(tables, summary.summarise(tables), 1, "")["chapters"]
+
+    found = {section.heading: section for _, sections in chapters for section in sections}
+    means = found["The slowest 1 % of transactions, beside the rest"].tables[0]
+    few = found["Slowest transactions"].tables[0]
+    slowest = [dict(zip(table.head, next(row for row in table.rows if "create" in row))) for table in (means, few)]
+    assert [slowest[0][stage] for stage in STAGES] == [slowest[1][stage] for stage in STAGES]
+    assert [label for label, _ in found["What the latency is made of"].legend] == STAGES
