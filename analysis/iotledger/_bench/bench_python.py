@@ -17,10 +17,10 @@ import time
 from pathlib import Path
 from typing import Any, Mapping
 
-from .._base.places import DATA
+from .._base.places import DRIVER
 from .bench_goals import PROGRAMS, BenchError, Goal, ask, ask_scenario, in_turn, publish
 
-SCENARIO = DATA / "bench" / "meters.yaml"
+SCENARIO = DRIVER.parent / "bench" / "meters.yaml"
 # By packets a message takes ten times as long.
 CASES = {"packets": {"network.fidelity": "packet", "devices.duration": "15min"},
          "whole messages": {"network.fidelity": "message"}}

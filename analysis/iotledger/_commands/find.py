@@ -48,11 +48,12 @@ def execute(options: argparse.Namespace) -> int:
     began = time.monotonic()
     core = load_scenario(options)
     from .._find import limits
+    from .._runs.scenario import Scenario
 
     out = options.out or Path("results") / file_name(f"{core.name}-limit")
     fixed = None if options.as_written else options.set_keys
     try:
-        search = limits.Search(limits.Scenario(core), options.key, options.condition, options.start, options.least,
+        search = limits.Search(Scenario(core), options.key, options.condition, options.start, options.least,
                                fixed)
         warn(core.warnings)
         changes = ", ".join(f"{key} {value}" for key, value in search.changes.items())

@@ -58,7 +58,6 @@ def execute(options: argparse.Namespace) -> int:
     from .._base import progress
     from .._base.points import file_name
     from .._base.traces import Traces
-    from .._results import merge
     from .._runs import block_export, executors, sweeps
     from .._store import folders, manifest
 
@@ -89,7 +88,7 @@ def execute(options: argparse.Namespace) -> int:
         return FAILED
     except sweeps.SweepError as error:
         return tell_failures(error, out)
-    except merge.ResultError as error:
+    except manifest.ResultError as error:
         print(error, file=sys.stderr)
         return FAILED
     except executors.ExecutorError as error:
