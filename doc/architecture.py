@@ -52,6 +52,8 @@ READING = (r"helper/(scenario|sections|workload/)|model/core/scenario-|.*/config
 PACKAGES = ["_base", "_store", "_figures", "_subjects", "_results", "_parts", "_runs", "_find", "_compare", "_serve",
             "_bench", "_calibrate", "reproduce", "_commands"]
 PYTHON = ROOT / "analysis" / "iotledger"
+# In sequence.py, the detail is that of a message.
+PARSING = r'detail("\]\.str)?\.(split|partition|extract|match|startswith)|match\(detail'
 COLOURS = {"helper": "#efe3f5", "compatibility": "#eeeeee", "model/fabric": "#fbe8d3", "model/platform": "#fbe8d3", "model": "#dcebf7"}
 
 
@@ -113,6 +115,8 @@ def figures() -> dict[str, int]:
             "readers of YAML": sum("#include <yaml-cpp" in text for text in texts.values()),
             "Python modules directly in the package": len(list(PYTHON.glob("*.py"))),
             "Python imports against the order of packages": len(imports_against_the_order()),
+            "Python modules that parse an event's detail": sum(
+                bool(re.search(PARSING, path.read_text("utf-8"))) for path in PYTHON.rglob("*.py") if path.stem != "sequence"),
             "lines in helper/": count_lines("helper/")}
 
 

@@ -85,6 +85,7 @@ def test_the_structure_keeps_its_limits():
     assert figures["readers of YAML"] == 1
     assert figures["Python modules directly in the package"] <= 5
     assert figures["Python imports against the order of packages"] == 0
+    assert figures["Python modules that parse an event's detail"] == 1
 
 
 def test_the_language_and_the_run_name_no_section():

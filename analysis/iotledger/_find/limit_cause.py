@@ -125,12 +125,8 @@ def _of_failures(outcome: Outcome) -> Cause | None:
     if not ends:
         return None
     end, count = ends.most_common(1)[0]
-    reasons: Counter[str] = Counter()
-    for event, detail in zip(outcome.tables.events["event"], outcome.tables.events["detail"]):
-        if event == "failed" and (match := failures.FAILED.fullmatch(detail)):
-            reasons[match[2]] += int(match[1]) * (end in detail)
-        elif event not in failures.NO_REASONS:
-            reasons[f"{event}: {detail}"] += 1
+    events = outcome.tables.events
+    reasons = failures.reasons_of_transactions(events[events["code"] == end]) + failures.other_reasons(events)
     reason = clipped(" ".join(reasons.most_common(1)[0][0].split())) if reasons else ""
     is_late = re.search(r"(?i)time-?out|timed out|deadline|keep-alive", f"{end} {reason}")
     share = count / sum(len(flow.rows) for flow in outcome.main)

@@ -18,7 +18,6 @@ if TYPE_CHECKING:
     from .tables import Tables
 
 OUTCOMES = ("rejected", "refused", "forked", "failed", "token-stolen", "stream-ended")
-FAILED = r"(?s)^(?P<round>.*?) (?P<count>\d+) (?P<how>[A-Z_]+(?::.*)?)$"  # the detail of `failed`
 MOST_LETTERS = 100  # of a detail; events.csv has all
 TITLE = "attacks, and what peers and clients noticed, first of its kind"
 COLUMNS = ("time [s]", "node", "event", "detail", "times", "nodes")
@@ -33,9 +32,9 @@ def rows_of(tables: Tables) -> list[list[str]]:
     is_attack = told["event"].isin(ATTACKS)
     if not is_attack.any():
         return []
-    failed = told["detail"].str.extract(FAILED).where(told["event"] == "failed")  # of a round, told at its end
-    told = told.assign(times=failed["count"].fillna(1).astype(int),
-                       detail=(failed["round"] + ": " + failed["how"]).fillna(told["detail"]))
+    is_failed = told["code"].ne("") & told["event"].eq("failed")  # of a round, told at its end
+    how = told["round"] + ": " + told["code"] + (": " + told["cause"]).where(told["cause"] != "", "")
+    told = told.assign(times=told["count"].where(is_failed, 1).astype(int), detail=how.where(is_failed, told["detail"]))
     kind = told["detail"].str.replace(r"\d+", "#", regex=True)
     rows = []
     for (point, *_), group in told.groupby(["point", "event", kind, told["node"].where(is_attack, "")],

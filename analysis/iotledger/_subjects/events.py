@@ -13,6 +13,7 @@ from .._base.described import ATTACKS, FAULTS
 from .._base.quantities import Quantity
 from .._base.text import clipped, noun
 from .._figures.report_page import Section, Table
+from .._store import old_events
 from .._store.measures import ATTACKED
 from . import reconnects
 from .subject import Subject
@@ -31,11 +32,11 @@ class Events(Subject):
     """Faults, attacks and what was detected."""
 
     name = "events"
-    texts, numbers = ("node", "event", "detail"), ("time_s",)
+    texts, numbers = ("node", "event", "detail", *old_events.TEXTS), ("time_s", *old_events.NUMBERS)
 
     def read(self, tables: Tables) -> pd.DataFrame:
         """Adds `time` [s], which counts from when the load began."""
-        rows = tables.all_events[tables.all_events["event"] != LOAD_BEGAN]
+        rows = old_events.with_fields(tables.all_events[tables.all_events["event"] != LOAD_BEGAN])
         return rows.assign(time=tables.of_load(rows, "time_s"))
 
     def quantities(self, tables: Tables) -> Iterator[Quantity]:

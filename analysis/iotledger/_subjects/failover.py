@@ -41,9 +41,7 @@ def _of_run(point: int, run: int, events: pd.DataFrame) -> Iterator[dict[str, An
     lost = 0
     leaders: dict[str, str] = {}  # by channel
     waiting: dict[str, list[tuple[float, dict[str, Any]]]] = {}  # crashes and rows, by channel
-    for time, node, event, detail in events[["time", "node", "event", "detail"]].itertuples(
-            index=False):
-        channel = detail.partition(" ")[0]
+    for time, node, event, channel, count in events[["time", "node", "event", "channel", "count"]].to_numpy():
         if event == "crash":
             for led in [led for led, leader in leaders.items() if leader == node]:
                 rows.append({"point": point, "run": run})
@@ -58,7 +56,7 @@ def _of_run(point: int, run: int, events: pd.DataFrame) -> Iterator[dict[str, An
             for crashed, row in waiting.pop(channel, []):
                 row["resume"] = time - crashed
         elif event == "messages-lost":
-            lost += int(detail.split()[1])
+            lost += int(count)
     for row in rows:
         yield {**row, "lost": lost}
 

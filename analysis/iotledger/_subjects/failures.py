@@ -32,7 +32,6 @@ if TYPE_CHECKING:
 
 PREPARING = ("register", "topic-register", "topic-subscribe")  # operations
 OF_PLATFORM = "platform"  # round of the transactions of devices and applications
-FAILED = re.compile(r".*? (\d+) [A-Z_]+: (.*)", re.DOTALL)  # round, count, code and error
 # Events that explain no failure of others; `failed` is of a ledger's transactions.
 NO_REASONS = ("leader-elected", "commits-resumed", "connection-restored", "telemetry-heard", "failed", "log")
 LONGEST = 200  # characters of a reason
@@ -73,8 +72,7 @@ def find(tables: Tables) -> dict[int, str]:
 
 def _judge(point: Point, ends: Mapping[Activity, pd.DataFrame], events: pd.DataFrame) -> Iterator[str | None]:
     """A line for each table whose things all failed; nothing for one of which some worked, None for one without any."""
-    told = events[~events["event"].isin(NO_REASONS)]
-    said = Counter(told["event"] + ": " + told["detail"])
+    said = other_reasons(events)
     has_platform = any(len(rows) for activity, rows in ends.items() if activity.chapter == "Platform")
     for activity, rows in ends.items():
         if activity.name == "operations":
@@ -91,11 +89,14 @@ def _judge(point: Point, ends: Mapping[Activity, pd.DataFrame], events: pd.DataF
 
 def reasons_of_transactions(events: pd.DataFrame) -> Counter[str]:
     """How many transactions failed with each error message."""
-    reasons: Counter[str] = Counter()
-    for detail in events.loc[events["event"] == "failed", "detail"]:
-        if match := FAILED.fullmatch(detail):
-            reasons[match[2]] += int(match[1])
-    return reasons
+    failed = events[(events["event"] == "failed") & (events["cause"] != "")]
+    return Counter(failed.groupby("cause", sort=False)["count"].sum().astype(int).to_dict())
+
+
+def other_reasons(events: pd.DataFrame) -> Counter[str]:
+    """How often each event occurred that may explain a failure."""
+    told = events[~events["event"].isin(NO_REASONS)]
+    return Counter(told["event"] + ": " + told["detail"])
 
 
 def _of_verification(point: Point, activity: Activity, ends: pd.DataFrame, said: Counter[str]) -> str | None:

@@ -17,8 +17,7 @@ from .subject import by_quantity, points_in
 if TYPE_CHECKING:
     from .tables import Tables
 
-LOST = "telemetry-lost"  # its detail is a count and a cause
-HEARD = "telemetry-heard"  # its detail begins with seconds, or with `never`
+LOST, HEARD = "telemetry-lost", "telemetry-heard"
 CAUSE = "outage.lost."  # in front of the quantity of each cause
 TITLE = ("outages: messages lost in a run, once for each subscriber, and the time from the end of an outage "
          "until all publishers were heard again")
@@ -28,18 +27,16 @@ COLUMNS = ("lost", "why", "all heard again after")
 def quantities(tables: Tables) -> Iterator[Quantity]:
     """What summary.csv says of outages: losses have a value for each run, the others one for each outage."""
     for point, own in tables.events[tables.events["event"].isin((LOST, HEARD))].groupby("point"):
-        first, _, rest = (words for _, words in own["detail"].str.partition(" ").items())
-        numbers = pd.to_numeric(first, errors="coerce")
         is_lost = own["event"] == LOST
-        counts = numbers.where(is_lost, 0)
+        counts, heard = own["count"].fillna(0), own[~is_lost]
         lost = counts.groupby(own["run"]).sum()
         runs = lost.index.to_frame()
         yield Quantity(point, "outage.lost", "1", lost, runs)
-        for cause in sorted(rest[is_lost].unique()):
+        for cause in sorted(own.loc[is_lost, "cause"].unique()):
             yield Quantity(point, CAUSE + cause.replace(" ", "-"), "1",
-                           counts.where(rest == cause, 0).groupby(own["run"]).sum(), runs)
-        yield Quantity(point, "outage.heard", "s", numbers[~is_lost], own[~is_lost])
-        yield Quantity(point, "outage.recovered", "1", numbers[~is_lost].notna(), own[~is_lost])
+                           counts.where(own["cause"] == cause, 0).groupby(own["run"]).sum(), runs)
+        yield Quantity(point, "outage.heard", "s", heard["seconds"], heard)
+        yield Quantity(point, "outage.recovered", "1", heard["seconds"].notna(), heard)
 
 
 def rows_of(tables: Tables, summary: pd.DataFrame) -> list[list[str]]:

@@ -27,8 +27,8 @@ if TYPE_CHECKING:
 BROKER = r"broker\d*"
 FIRST_BROKER = "broker"  # the bridges of the others are its clients, and it is nobody's
 FAULTS = {"crash": 1, "link-down": 1, "restart": -1, "link-down-ended": -1}  # what each adds to those under way
-LOST, RESTORED = "connection-lost", "connection-restored"  # their details begin with the other end
-OVERFLOW = "backlog-overflow"  # its detail begins with a count
+LOST, RESTORED = "connection-lost", "connection-restored"
+OVERFLOW = "backlog-overflow"
 LONGEST_BACKOFF = 120.0  # [s] of TCP: a link that has been up for longer ends no more connections
 CLIENTS = r"reconnect\.(?:(.+)\.)?clients"  # the quantity of all clients, or of those of a role
 MAX_CURVES = 8
@@ -69,8 +69,8 @@ def _outages(faults: pd.DataFrame) -> list[tuple[float, float]]:
 
 def _gaps(events: pd.DataFrame, broker: str) -> pd.DataFrame:
     """When each client `lost` its connection to a broker, and when it was `restored`, in order of time."""
-    rows = events[events["event"].isin((LOST, RESTORED))].astype({"node": str, "detail": str})
-    rows = rows[rows["detail"].str.match(f"{broker}(:|$)") & (rows["node"] != FIRST_BROKER)]
+    rows = events[events["event"].isin((LOST, RESTORED))].astype({"node": str, "peer": str})
+    rows = rows[(rows["peer"] == broker) & (rows["node"] != FIRST_BROKER)]
     gaps = pd.DataFrame({"node": rows["node"], "lost": rows["time_s"],
                          "restored": rows.groupby("node")["time_s"].shift(-1)})
     return gaps[rows["event"] == LOST]
@@ -90,9 +90,8 @@ def quantities(tables: Tables) -> Iterator[Quantity]:
     """What summary.csv says of reconnects. Outages of several brokers that end together count as one."""
     for point, events, rows in _of_points(tables):
         yield from _of_clients(point, "reconnect", rows)
-        told = events[events["event"] == OVERFLOW]
-        counts = pd.Series([int(detail.split()[0]) for detail in told["detail"]], told["run"], dtype=int)
-        dropped = counts.groupby(level=0).sum().reindex(rows["run"].unique(), fill_value=0).rename_axis("run")
+        counts = events[events["event"] == OVERFLOW].groupby("run")["count"].sum()
+        dropped = counts.reindex(rows["run"].unique(), fill_value=0).rename_axis("run")
         yield Quantity(point, "reconnect.dropped", "1", dropped, dropped.index.to_frame())
         roles = roles_of(rows["node"])
         for role, own in rows.groupby(roles) if roles.nunique() > 1 else ():

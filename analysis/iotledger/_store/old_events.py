@@ -1,0 +1,39 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The fields of events in results of earlier releases, which have them only in the sentence `detail`.
+
+No other module takes anything out of that sentence.
+"""
+
+from __future__ import annotations
+
+import pandas as pd
+
+TEXTS, NUMBERS = ("peer", "channel", "round", "code", "cause"), ("count", "seconds")
+# How b5a53e74 and earlier releases worded the events that the analysis reads.
+SENTENCES = {
+    "backlog-overflow": r"(?P<count>\d+) ",
+    "commits-resumed": r"(?P<channel>\S+)",
+    "connection-lost": r"(?P<peer>\S+?)(?:: (?P<cause>.*))?$",
+    "connection-restored": r"(?P<peer>\S+)$",
+    "failed": r"(?P<round>.*?) (?P<count>\d+) (?P<code>[A-Z_]+)(?:: ?(?P<cause>.*))?$",
+    "leader-elected": r"(?P<channel>\S+)",
+    "messages-lost": r"(?P<channel>\S+) (?P<count>\d+)",
+    "telemetry-heard": r"(?P<seconds>\d+(?:\.\d+)?)",
+    "telemetry-lost": r"(?P<count>\d+) (?P<cause>.*)",
+}
+
+
+def with_fields(events: pd.DataFrame) -> pd.DataFrame:
+    """Fills in the fields of the runs that have none. A sweep may have kept such runs beside newer ones.
+
+    @param events with `point`, `run` and all fields: empty texts, and no numbers
+    """
+    has_any = (events[list(TEXTS)] != "").any(axis=1) | events[list(NUMBERS)].notna().any(axis=1)
+    old = events[~has_any.groupby([events["point"], events["run"]]).transform("any").astype(bool)]
+    events = events.astype(dict.fromkeys(NUMBERS, float))
+    for event, own in old[old["event"].isin(SENTENCES)].groupby("event"):
+        for field, values in own["detail"].str.extract(f"(?s)^{SENTENCES[event]}").items():
+            events.loc[own.index, field] = values.astype(float) if field in NUMBERS else values.fillna("")
+    return events
