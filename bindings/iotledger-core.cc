@@ -263,6 +263,59 @@ DescribeTables()
     return tables;
 }
 
+py::list
+DescribeTableColumns()
+{
+    constexpr const char* JOINS[]{"append", "by-time", "add-counts", "busiest"};
+    constexpr const char* TYPES[]{"text", "integer", "real"};
+    py::list rows;
+    for (const auto& section : GetSections())
+    {
+        for (const auto& table : section.tables)
+        {
+            py::dict columns;
+            for (const auto& column : table.columns)
+            {
+                columns[py::cast(column.name)] =
+                    py::make_tuple(TYPES[static_cast<int>(column.type)],
+                                   column.unit,
+                                   column.meaning);
+            }
+            py::dict row;
+            row["name"] = table.name;
+            row["row"] = table.row;
+            row["join"] = JOINS[static_cast<int>(table.join)];
+            row["columns"] = columns;
+            rows.append(row);
+        }
+    }
+    return rows;
+}
+
+py::list
+DescribeEvents()
+{
+    py::list rows;
+    for (const auto& section : GetSections())
+    {
+        for (const auto& event : section.events)
+        {
+            py::dict fields;
+            for (const auto& field : event.fields)
+            {
+                fields[py::cast(field.column)] = field.meaning;
+            }
+            py::dict row;
+            row["name"] = event.name;
+            row["section"] = section.name;
+            row["meaning"] = event.meaning;
+            row["fields"] = fields;
+            rows.append(row);
+        }
+    }
+    return rows;
+}
+
 py::dict
 DescribeVersions()
 {
@@ -382,5 +435,13 @@ PYBIND11_MODULE(_core, m)
     m.def("schema", &DescribeKeys, Locked(), "The keys of scenarios, for documentation.");
     m.def("faults", &DescribeFaults, Locked(), "The types of faults that the sections have.");
     m.def("tables", &DescribeTables, Locked(), "The result tables, each with its columns of text.");
+    m.def("table_columns",
+          &DescribeTableColumns,
+          Locked(),
+          "The result tables, each with all its columns.");
+    m.def("events",
+          &DescribeEvents,
+          Locked(),
+          "The events of events.csv, once for each section that lists them.");
     m.def("versions", &DescribeVersions, "Versions of the compiled parts.");
 }

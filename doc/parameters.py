@@ -1,25 +1,51 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Writes doc/parameters.rst, the tables of all keys and faults, and analysis/iotledger/_base/described.py, from what the
-sections of scenarios say of themselves.
+"""Writes doc/parameters.rst, the tables of all keys and faults; doc/tables.rst, those of all columns and events; and
+analysis/iotledger/_base/described.py. All come from what the sections of scenarios say of themselves.
 
 Run after `./iot-ledger build`: PYTHONPATH=analysis /usr/bin/python3 doc/parameters.py
 """
 
+import json
 import textwrap
 from pathlib import Path
+from typing import Any, Iterable, Sequence
 
 import iotledger as il
 from iotledger import _core
 
 TABLE = Path(__file__).with_name("parameters.rst")
+RESULTS = Path(__file__).with_name("tables.rst")
 MODULE = Path(__file__).parents[1] / "analysis" / "iotledger" / "_base" / "described.py"
 HEAD = '''# Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What the sections of scenarios say of their faults, tables and files. doc/parameters.py writes this file."""
+"""What the sections of scenarios say of their faults, tables, events and files. doc/parameters.py writes this file."""
+
+from __future__ import annotations
+
+TYPE_CHECKING = False  # importing typing takes time
+if TYPE_CHECKING:
+    from typing import Any
 '''
+RESULTS_HEAD = """Tables and events
+=================
+
+You can look up every column of the result tables here, and every event of ``events.csv``. `Results <results.rst>`_ says
+which files a run writes, and how to read them.
+
+A column's type is text, integer or real. An empty cell is a missing value. Times are relative to the start of the
+simulation. The merged tables of a sweep start with additional columns: ``point`` and the swept values.
+"""
+EVENTS_HEAD = """
+Events
+------
+
+These are the values of ``event`` in `events.csv`_, by the section of the scenario that writes them. In a program, read an
+event's fields instead of parsing its ``detail``. Some names, such as ``refused``, appear in several sections.
+"""
+SECTION_TITLES = {"scenario": "Faults that did not happen", "results": "Any scenario"}
 
 
 def cell(text: str) -> str:
@@ -57,12 +83,78 @@ def faults() -> list[str]:
     return lines
 
 
+def list_table(head: Sequence[str], rows: Iterable[Sequence[str]]) -> list[str]:
+    """Returns the lines of a table whose cells are reStructuredText."""
+    lines = ["", ".. list-table::", "   :header-rows: 1", ""]
+    for row in (head, *rows):
+        for place, text in enumerate(row):
+            lines += [f"   {' ' if place else '*'} - {text}".replace("\n", "\n       ").rstrip()]
+    return lines
+
+
+def results() -> str:
+    """Returns the page of all result tables and events, as reStructuredText."""
+    lines = RESULTS_HEAD.splitlines()
+    for own in sorted(_core.table_columns(), key=lambda own: own["name"]):
+        title = f"{own['name']}.csv"
+        lines += ["", title, "-" * len(title), "", *textwrap.wrap(cell(own["row"]), 120, break_on_hyphens=False)]
+        lines += list_table(("column", "type", "unit", "meaning"),
+                            [(f"``{name}``", kind, unit, cell(meaning))
+                             for name, (kind, unit, meaning) in own["columns"].items()])
+    lines += EVENTS_HEAD.splitlines()
+    sections: dict[str, list[tuple[str, str, str]]] = {}
+    for event in sorted(_core.events(), key=lambda event: (event["section"] != "results", event["section"] == "scenario")):
+        fields = "\n".join(f"* ``{column}``: {cell(meaning)}" for column, meaning in event["fields"].items())
+        sections.setdefault(event["section"], []).append((f"``{event['name']}``", cell(event["meaning"]), fields))
+    for section, rows in sections.items():
+        title = SECTION_TITLES.get(section, f"Section {section}")
+        lines += ["", title, "~" * len(title), *list_table(("event", "meaning", "fields"), rows)]
+    return "\n".join(lines) + "\n"
+
+
+def events() -> dict[str, dict[str, Any]]:
+    """Returns the events by name. One that several sections list has the meanings and the fields of them all."""
+    def joined(meanings: Iterable[str]) -> str:
+        first, *others = dict.fromkeys(meanings)
+        return " ".join([first, *(f"Or: {other}" for other in others)])
+
+    found = {}
+    for name in sorted({event["name"] for event in _core.events()}):
+        same = [event for event in _core.events() if event["name"] == name]
+        fields = {column: joined(event["fields"][column] for event in same if column in event["fields"])
+                  for event in same for column in event["fields"]}
+        found[name] = {"meaning": joined(event["meaning"] for event in same), "fields": fields}
+    return found
+
+
+def texts() -> set[str]:
+    """Returns the columns that Python reads as text: it goes by their names, so they must be text in every table."""
+    own = _core.tables()
+    others = {column for table in _core.table_columns() for column in table["columns"] if column not in own[table["name"]]}
+    return {column for columns in own.values() for column in columns} - others
+
+
+def literal(value: Any, indent: str = "", lead: str = "") -> str:
+    """Returns a text, a tuple of texts or a dictionary as lines of Python. @param lead what precedes it in its line"""
+    inner = indent + "    "
+    if isinstance(value, dict) and value:
+        items = "".join(literal(item, inner, f'"{key}": ') + ",\n" for key, item in value.items())
+        return f"{indent}{lead}{{\n{items}{indent}}}"
+    is_tuple = isinstance(value, tuple)
+    line = indent + lead + (f"({json.dumps(value)[1:-1]})" if is_tuple else json.dumps(value))
+    if len(line) < 120:
+        return line
+    *short, long = value if is_tuple else (value,)
+    parts = textwrap.wrap(long, 112 - len(inner), break_on_hyphens=False, drop_whitespace=False)
+    first = f"\n{inner}{json.dumps(short)[1:-1]}," if short else ""
+    return f"{indent}{lead}({first}" + "".join(f"\n{inner}{json.dumps(part)}" for part in parts) + ")"
+
+
 def module() -> str:
-    """Returns the module by which Python knows faults and columns, also where the simulator is not built."""
+    """Returns the module by which Python knows faults, tables and events, also where the simulator is not built."""
     names = {"FAULTS": ("types of faults", {row["type"] for row in _core.faults()}),
              "ATTACKS": ("those that are attacks", {row["type"] for row in _core.faults() if row["attack"]}),
-             "TEXTS": ("columns with what people name or say",
-                       {column for columns in _core.tables().values() for column in columns}),
+             "TEXTS": ("columns that are text in every table that has them", texts()),
              "PROFILE_KEYS": ("keys that name a profile", {row["key"] for row in il.schema() if row["file"] == "profile"}),
              "FILE_KEYS": ("keys that name another file", {row["key"] for row in il.schema() if row["file"] == "file"}),
              "CODE_KEYS": ("keys that may name a plug-in", {row["key"] for row in il.schema() if row["own"]})}
@@ -70,9 +162,16 @@ def module() -> str:
     for name, (meaning, values) in names.items():
         items = textwrap.fill(" ".join(f'"{value}",' for value in sorted(values)), 116, break_on_hyphens=False)
         text += f"\n{name} = (  # {meaning}\n{textwrap.indent(items, '    ')}\n)\n"
+    tables = {own["name"]: {key: own[key] for key in ("row", "join", "columns")}
+              for own in sorted(_core.table_columns(), key=lambda own: own["name"])}
+    for name, meaning, value in (
+            ("TABLES", "What a row is, how partitions join the table, and each column's type, unit and meaning.", tables),
+            ("EVENTS", "What each event of events.csv means, and the columns after `detail` that it fills.", events())):
+        text += f"\n# {meaning}\n{literal(value, lead=f'{name}: dict[str, dict[str, Any]] = ')}\n"
     return text
 
 
 if __name__ == "__main__":
     TABLE.write_text(table(), encoding="utf-8")
+    RESULTS.write_text(results(), encoding="utf-8")
     MODULE.write_text(module(), encoding="utf-8")

@@ -92,6 +92,13 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             "it matches some. leader is the orderer that leads at that time."),
     };
     // clang-format on
+    for (const auto& fault : faults)
+    {
+        section.events.push_back({fault + "-missed",
+                                  "The fault " + fault +
+                                      " did not happen: the run ended first, or there was nothing "
+                                      "to act on. detail says which."});
+    }
     section.isAskedFor = [](const ScenarioValue&) { return true; };
     section.checkParts = [](const ScenarioValue& scenario, const ScenarioParts& parts) {
         if (parts.GetRoles().empty())

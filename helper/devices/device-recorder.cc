@@ -6,6 +6,7 @@
 
 #include "device-recorder.h"
 
+#include "ns3/devices-rows.h"
 #include "ns3/name-list.h"
 #include "ns3/scenario-error.h"
 #include "ns3/simulator.h"
@@ -18,17 +19,10 @@ namespace ns3
 {
 namespace iotledger
 {
-namespace
-{
-
-const std::vector<std::string> DEVICE_COLUMNS{"run", "time_s", "node", "group"};
-
-} // namespace
 
 DeviceRecorder::DeviceRecorder(uint64_t run)
     : m_run(run),
-      m_publishes(
-          {"run", "node", "group", "topic", "qos", "bytes", "start_s", "latency_s", "outcome"})
+      m_publishes(MakeCsvTable(PublishRow::Describe()))
 {
 }
 
@@ -39,11 +33,20 @@ DeviceRecorder::Watch(DeviceNode& node, const std::string& group)
     node.TraceConnectWithoutContext(
         "Published",
         MakeSink<const Publication&>([this, name, &group](const Publication& message) {
-            m_publishes.Cell(m_run).Cell(*name).Cell(group).Cell(message.topic).Cell(message.qos);
-            m_publishes.Cell(message.bytes).Cell(message.start);
-            message.outcome == Publication::Outcome::OK ? m_publishes.Cell(message.latency)
-                                                        : m_publishes.Cell("");
-            m_publishes.Cell(Publication::GetName(message.outcome)).EndRow();
+            PublishRow row;
+            row.run = m_run;
+            row.node = *name;
+            row.group = group;
+            row.topic = message.topic;
+            row.qos = message.qos;
+            row.bytes = message.bytes;
+            row.start = message.start;
+            if (message.outcome == Publication::Outcome::OK)
+            {
+                row.latency = message.latency;
+            }
+            row.outcome = Publication::GetName(message.outcome);
+            AddRow(m_publishes, row);
         }));
     node.TraceConnectWithoutContext(
         "Recorded",
@@ -62,12 +65,15 @@ DeviceRecorder::Watch(DeviceNode& node, const std::string& group)
 void
 DeviceRecorder::Write(const std::string& folder) const
 {
-    auto columns = DEVICE_COLUMNS;
-    columns.insert(columns.end(), m_columns.begin(), m_columns.end());
-    CsvTable table(columns);
+    auto table = MakeCsvTable(DeviceRow::Describe(), m_columns);
     for (const auto& [time, node, group, cells] : m_rows)
     {
-        table.Cell(m_run).Cell(time).Cell(*node).Cell(*group);
+        DeviceRow row;
+        row.run = m_run;
+        row.time = time;
+        row.node = *node;
+        row.group = *group;
+        AddCells(table, DeviceRow::Describe(), &row);
         for (std::size_t column = 0; column < m_columns.size(); ++column)
         {
             table.Cell(column < cells.size() ? cells[column] : "");
@@ -90,7 +96,11 @@ DeviceRecorder::FindColumn(const std::string& name)
     }
     // A sweep adds columns to the table, and a database takes names in any case of letters for the
     // same.
-    auto taken = DEVICE_COLUMNS;
+    std::vector<std::string> taken;
+    for (const auto& column : DeviceRow::Describe().columns)
+    {
+        taken.emplace_back(column.name);
+    }
     taken.insert(taken.end(), {"point", "seed", "timeLimit", "timeLimit_s", "faults"});
     taken.insert(taken.end(), m_columns.begin(), m_columns.end());
     if (m_columns.size() == MOST_COLUMNS)

@@ -4,6 +4,7 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "ns3/devices-rows.h"
 #include "ns3/own-parts.h"
 #include "ns3/scenario-parts.h"
 #include "ns3/section-description.h"
@@ -115,15 +116,55 @@ DescribeDevices()
             "identity of the next organisation in turn."),
     };
     // clang-format on
-    section.tables = {
-        {"devices", {"node", "group"}},
-        {"publishes", {"node", "group", "topic", "outcome"}},
-        {"deliveries", {"publisher", "group", "subscriber", "topic", "outcome", "cause"}}};
+    section.tables = {DeviceRow::Describe(), PublishRow::Describe()};
     section.brings = {"mqtt"};
     section.related = {"devices"};
     section.findRoles = FindDeviceRoles;
     section.checkParts = CheckDeviceNames;
     return section;
+}
+
+const ResultTable&
+DeviceRow::Describe()
+{
+    using Row = DeviceRow;
+    // clang-format off
+    static const auto table = DescribeTable("devices", ResultTable::Join::APPEND,
+        "One row per call of node.record. These columns are followed by one for each keyword "
+        "that programs record. Omitted keywords leave empty cells, and booleans are 0 or 1. "
+        "Such a column is text if any of its cells is not in the simulator's number format, "
+        "such as open, NA, 007 or 1.50.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("time_s", &Row::time, "s", "When node.record was called."),
+        Column("node", &Row::node, "", "The device."),
+        Column("group", &Row::group, "", "Group of the device."),
+    });
+    // clang-format on
+    return table;
+}
+
+const ResultTable&
+PublishRow::Describe()
+{
+    using Row = PublishRow;
+    // clang-format off
+    static const auto table = DescribeTable("publishes", ResultTable::Join::APPEND,
+        "One row per message that a programmed device published.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("node", &Row::node, "", "The device."),
+        Column("group", &Row::group, "", "Group of the device."),
+        Column("topic", &Row::topic, "", "Topic of the message."),
+        Column("qos", &Row::qos, "", "Quality of service: 0, 1 or 2."),
+        Column("bytes", &Row::bytes, "B", "Size of the payload."),
+        Column("start_s", &Row::start, "s", "When publish was called."),
+        Column("latency_s", &Row::latency, "s",
+            "Time until the broker's acknowledgement or, with QoS 0, until the connection "
+            "accepted the message. Empty unless the outcome is ok."),
+        Column("outcome", &Row::outcome, "",
+            "ok, refused, lost or unfinished (still in flight at the end of the run)."),
+    });
+    // clang-format on
+    return table;
 }
 
 } // namespace iotledger

@@ -6,6 +6,7 @@
 
 #include "fabric-keys.h"
 
+#include "ns3/fabric-rows.h"
 #include "ns3/own-parts.h"
 #include "ns3/scenario-fields.h"
 
@@ -171,11 +172,71 @@ DescribeFabric()
         {"revoke", Target::ROLES, "a client", {},
             "The certificate of a client of the ledger is revoked on its channels.", true},
     };
+    section.events = {
+        {"load-began", "The chaincode can be invoked. The times of faults count from here."},
+        {"leader-elected", "This orderer became the Raft leader.", {
+            {"channel", "The channel."}}},
+        {"messages-lost",
+            "A leader was lost, together with messages that it had acknowledged but not "
+            "ordered.", {
+            {"channel", "The channel."},
+            {"count", "Number of messages."}}},
+        {"commits-resumed",
+            "The first new block after a leader's crash was committed, under any leader. "
+            "Without a crash: the first block of a new leader.", {
+            {"channel", "The channel."},
+            {"seconds",
+                "Time since the crash or, without one, since the previous block was committed."}}},
+        {"failed",
+            "At the end of a round: its transactions that failed with one code and message. "
+            "Messages that differ only in names and numbers count as one. The node is the first "
+            "client that had the failure.", {
+            {"round", "Label of the round."},
+            {"count", "Number of transactions."},
+            {"code", "Their code, as in transactions.csv."},
+            {"cause", "The first of their error messages. Empty if there is none."}}},
+        {"refused", "A peer refused a proposal or a block.", {
+            {"channel", "The channel. Empty if a proposal names none."},
+            {"cause", "The reason."}}},
+        {"rejected",
+            "A peer marked a transaction invalid. Read conflicts are in conflicts.csv instead.", {
+            {"channel", "The channel."},
+            {"code", "The TxValidationCode."}}},
+        {"forked",
+            "A peer committed a block that differs from the one that the orderers agreed on.", {
+            {"channel", "The channel."}}},
+        {"compromise", "An orderer started to lie."},
+        {"compromise-ended", "The orderer stopped lying."},
+        {"forge-endorsement", "The client started to forge endorsements."},
+        {"forge-endorsement-ended", "The client stopped forging endorsements."},
+        {"replay", "The client started to submit every valid transaction once more."},
+        {"replay-ended", "The client stopped replaying transactions."},
+        {"expire", "The client's certificate expired."},
+        {"revoke", "The client's certificate was put on its organization's revocation list."},
+        {"revoke-refused",
+            "An orderer refused the update that revokes a certificate. The administrator "
+            "retries.", {
+            {"channel", "The channel."},
+            {"cause", "The error message."}}},
+        {"add-consenter", "The administrator was asked to add this orderer."},
+        {"add-consenter-refused", "Adding this orderer was refused on a channel.", {
+            {"channel", "The channel."},
+            {"cause", "The error message."}}},
+        {"consenter-added",
+            "The administrator saw the addition take effect on a channel, up to a second late.", {
+            {"channel", "The channel."},
+            {"count", "Number of consenters now."}}},
+        {"remove-consenter", "The administrator was asked to remove this orderer."},
+        {"remove-consenter-refused", "Removing this orderer was refused on a channel.", {
+            {"channel", "The channel."},
+            {"cause", "The error message."}}},
+        {"consenter-removed",
+            "The administrator saw the removal take effect on a channel, up to a second late.", {
+            {"channel", "The channel."},
+            {"count", "Number of consenters now."}}},
+    };
     // clang-format on
-    section.tables = {
-        {"transactions", {"round", "client", "operation", "kind"}},
-        {"blocks", {"channel", "reason"}},
-        {"conflicts", {"round", "client", "operation", "channel", "key", "range_end"}}};
+    section.tables = {TransactionRow::Describe(), BlockRow::Describe(), ConflictRow::Describe()};
     section.brings = {"workload"};
     section.checkParts = [](const ScenarioValue& scenario, const ScenarioParts& parts) {
         if (!NeedsPlatformChaincode(parts) && !scenario.Find("workload") && !parts.Has("devices") &&
@@ -189,6 +250,109 @@ DescribeFabric()
     };
     section.related = {"fabric"};
     return section;
+}
+
+const ResultTable&
+TransactionRow::Describe()
+{
+    using Row = TransactionRow;
+    // clang-format off
+    static const auto table = DescribeTable("transactions", ResultTable::Join::APPEND,
+        "One row per transaction or query of a simulated client, in order of completion. A time "
+        "is empty if the transaction did not reach that stage. For a retried transaction, "
+        "submit_s and latency_s cover all attempts, and the other columns describe the last "
+        "one.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("round", &Row::round, "",
+            "Label of the round, or platform, devices or keyVerification for the transactions of "
+            "those sections."),
+        Column("id", &Row::id, "", "Index of the transaction in the round, from 0."),
+        Column("client", &Row::client, "", "The sender."),
+        Column("operation", &Row::operation, "", "The operation that it calls."),
+        Column("kind", &Row::kind, "", "write (ordered) or read (evaluated by one peer)."),
+        Column("submit_s", &Row::submitted, "s", "When the client started the transaction."),
+        Column("endorsed_s", &Row::endorsed, "s", "When Endorse returned."),
+        Column("ordered_s", &Row::ordered, "s",
+            "When Submit was acknowledged. The Raft leader has the transaction, but can still "
+            "lose it."),
+        Column("committed_s", &Row::committed, "s",
+            "When CommitStatus returned or, with fabric-network, the commit event arrived. That "
+            "event can overtake the acknowledgement."),
+        Column("end_s", &Row::ended, "s", "When the transaction ended."),
+        Column("latency_s", &Row::latency, "s", "Time from submit_s to end_s."),
+        Column("block", &Row::block, "",
+            "Number of its block in its channel. Empty if committed_s is."),
+        Column("code", &Row::code, "",
+            "VALID or another TxValidationCode for a write, OK for a read, or the gRPC status of "
+            "the call that failed."),
+        Column("envelope_bytes", &Row::envelope, "B", "Size of the submitted transaction."),
+        Column("proposal_bytes", &Row::proposal, "B", "Size of the signed proposal."),
+        Column("response_bytes", &Row::response, "B", "Size of the chaincode's response."),
+        Column("attempts", &Row::attempts, "",
+            "Number of attempts: 1, unless the workload sets conflictRetries."),
+        Column("attempt_s", &Row::lastAttempt, "s", "When the client started the last attempt."),
+        Column("channel", &Row::channel, "", "Channel of the transaction."),
+    });
+    // clang-format on
+    return table;
+}
+
+const ResultTable&
+BlockRow::Describe()
+{
+    using Row = BlockRow;
+    // clang-format off
+    static const auto table = DescribeTable("blocks", ResultTable::Join::APPEND,
+        "One row per block, in order of channel and number. A time is empty if the block did "
+        "not reach that stage.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("channel", &Row::channel, "", "Channel of the block."),
+        Column("number", &Row::number, "", "Block number; block 0 is the channel configuration."),
+        Column("reason", &Row::reason, "",
+            "Why the block was cut: count, bytes, timeout, oversize or config."),
+        Column("transactions", &Row::transactions, "",
+            "Number of transactions, including invalid ones and those of real programs."),
+        Column("bytes", &Row::bytes, "B", "Size of the block at a peer."),
+        Column("cut_s", &Row::cut, "s", "When the leader cut it."),
+        Column("agreed_s", &Row::agreed, "s",
+            "When the first orderer knew that consensus was reached."),
+        Column("first_commit_s", &Row::firstCommit, "s", "When the first peer had committed it."),
+        Column("last_commit_s", &Row::lastCommit, "s", "When the last peer had committed it."),
+    });
+    // clang-format on
+    return table;
+}
+
+const ResultTable&
+ConflictRow::Describe()
+{
+    using Row = ConflictRow;
+    // clang-format off
+    static const auto table = DescribeTable("conflicts", ResultTable::Join::APPEND,
+        "One row per attempt at a transaction whose client was notified of a read conflict.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("time_s", &Row::time, "s", "When the client was notified."),
+        Column("round", &Row::round, "", "Round of the transaction, as in transactions.csv."),
+        Column("id", &Row::id, "", "Index of the transaction, as in transactions.csv."),
+        Column("attempt", &Row::attempt, "", "Number of the attempt, from 1."),
+        Column("client", &Row::client, "", "The sender."),
+        Column("operation", &Row::operation, "", "The operation that it calls."),
+        Column("channel", &Row::channel, "", "Channel of the transaction."),
+        Column("block", &Row::block, "", "Number of the block that has the attempt."),
+        Column("code", &Row::code, "",
+            "MVCC_READ_CONFLICT for a key, PHANTOM_READ_CONFLICT for a range."),
+        Column("key", &Row::key, "",
+            "The key that was read, or the start of the range. A backslash and unprintable bytes "
+            "are written as \\xNN; \\x01 precedes all keys."),
+        Column("range_end", &Row::rangeEnd, "",
+            "End of the range, or the last key fetched if the chaincode stopped reading early. "
+            "Empty for a key and for an unbounded range."),
+        Column("changed_in", &Row::changedIn, "",
+            "same-block if the read was still valid at the start of the block, otherwise "
+            "earlier-block."),
+    });
+    // clang-format on
+    return table;
 }
 
 } // namespace iotledger

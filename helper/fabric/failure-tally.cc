@@ -54,9 +54,11 @@ FailureTally::Record(const std::string& round, EventLog& events)
     for (const auto& [key, failure] : m_failures)
     {
         const std::string reason = failure.error.empty() ? "" : ": " + failure.error;
-        events.Add(failure.client,
-                   "failed",
-                   round + " " + std::to_string(failure.count) + " " + key.first + reason);
+        events.Add(
+            failure.client,
+            "failed",
+            round + " " + std::to_string(failure.count) + " " + key.first + reason,
+            EventFields().Round(round).Count(failure.count).Code(key.first).Cause(failure.error));
     }
     m_failures.clear();
 }

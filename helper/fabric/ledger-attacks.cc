@@ -162,7 +162,8 @@ LedgerAttacks::Compare(const FabricPeer& peer, const std::string& channel, uint6
             m_events.Add(peer.GetEnvironment().name,
                          "forked",
                          channel + " block " + std::to_string(number) +
-                             " is not the one that was agreed on");
+                             " is not the one that was agreed on",
+                         EventFields().Channel(channel));
         }
         return;
     }
@@ -209,7 +210,10 @@ LedgerAttacks::SendRevocation(const std::string& node,
                                                                       const std::string& error) {
         if (!error.empty())
         {
-            m_events.Add(node, "revoke-refused", channel + ": " + error);
+            m_events.Add(node,
+                         "revoke-refused",
+                         channel + ": " + error,
+                         EventFields().Channel(channel).Cause(error));
         }
         if (!isInForce)
         {

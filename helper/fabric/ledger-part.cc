@@ -352,14 +352,18 @@ LedgerPart::ChangeConsenters(const NodeFault& fault, bool adds, int64_t stream)
             const auto leader = m_fabric.FindOrderer(m_fabric.FindLeader(channel));
             if (error.empty())
             {
-                const auto count = std::to_string(leader->CountVoters(channel));
+                const auto count = leader->CountVoters(channel);
                 m_network.events.Add(node,
                                      adds ? "consenter-added" : "consenter-removed",
-                                     channel + " consenters: " + count);
+                                     channel + " consenters: " + std::to_string(count),
+                                     EventFields().Channel(channel).Count(count));
             }
             else
             {
-                m_network.events.Add(node, type + "-refused", channel + ": " + error);
+                m_network.events.Add(node,
+                                     type + "-refused",
+                                     channel + ": " + error,
+                                     EventFields().Channel(channel).Cause(error));
             }
             if (channel == m_settings.channels.back())
             {

@@ -10,6 +10,7 @@
 
 #include "ns3/event-log.h"
 #include "ns3/fabric-ledger.h"
+#include "ns3/fabric-rows.h"
 #include "ns3/simulator.h"
 #include "ns3/trace-handlers.h"
 #include "ns3/utf8.h"
@@ -25,13 +26,6 @@ namespace
 {
 
 using Text = const std::string&;
-
-/// Adds a time, or an empty cell if what it belongs to has not happened.
-void
-AddTime(CsvTable& table, Time time)
-{
-    time.IsStrictlyNegative() ? table.Cell("") : table.Cell(time);
-}
 
 /// @return a key as text. Each byte of what cannot be printed becomes \xNN, as do a backslash and
 /// U+10FFFF, which ends ranges.
@@ -62,38 +56,8 @@ SpellKey(std::string_view key)
 LedgerRecorder::LedgerRecorder(uint64_t run, EventLog& events)
     : m_run(run),
       m_events(events),
-      m_transactions({"run",
-                      "round",
-                      "id",
-                      "client",
-                      "operation",
-                      "kind",
-                      "submit_s",
-                      "endorsed_s",
-                      "ordered_s",
-                      "committed_s",
-                      "end_s",
-                      "latency_s",
-                      "block",
-                      "code",
-                      "envelope_bytes",
-                      "proposal_bytes",
-                      "response_bytes",
-                      "attempts",
-                      "attempt_s"}),
-      m_conflicts({"run",
-                   "time_s",
-                   "round",
-                   "id",
-                   "attempt",
-                   "client",
-                   "operation",
-                   "channel",
-                   "block",
-                   "code",
-                   "key",
-                   "range_end",
-                   "changed_in"})
+      m_transactions(MakeCsvTable(TransactionRow::Describe())),
+      m_conflicts(MakeCsvTable(ConflictRow::Describe()))
 {
 }
 
@@ -120,17 +84,31 @@ LedgerRecorder::HandleEnded(const std::string& round,
     const auto retried = m_retried.extract({round, number});
     Attempts attempts = retried ? retried.mapped() : Attempts();
     AddAttempt(attempts, round, number, client, operation, result);
-    auto& table = m_transactions;
-    table.Cell(m_run).Cell(round).Cell(number).Cell(client).Cell(operation);
-    table.Cell(result.isReadOnly ? "read" : "write").Cell(attempts.first);
-    AddTime(table, result.endorsed);
-    AddTime(table, result.ordered);
-    AddTime(table, result.committed);
-    table.Cell(result.ended).Cell(result.ended - attempts.first);
-    const bool isInBlock = !result.committed.IsStrictlyNegative();
-    isInBlock ? table.Cell(result.block) : table.Cell("");
-    table.Cell(result.code).Cell(result.envelopeBytes).Cell(result.proposalBytes);
-    table.Cell(result.payload.GetSize()).Cell(attempts.count).Cell(result.submitted).EndRow();
+    TransactionRow row;
+    row.run = m_run;
+    row.round = round;
+    row.id = number;
+    row.client = client;
+    row.operation = operation;
+    row.kind = result.isReadOnly ? "read" : "write";
+    row.submitted = attempts.first;
+    row.endorsed = TimeCell::IfReached(result.endorsed);
+    row.ordered = TimeCell::IfReached(result.ordered);
+    row.committed = TimeCell::IfReached(result.committed);
+    row.ended = result.ended;
+    row.latency = result.ended - attempts.first;
+    if (!result.committed.IsStrictlyNegative())
+    {
+        row.block = result.block;
+    }
+    row.code = result.code;
+    row.envelope = result.envelopeBytes;
+    row.proposal = result.proposalBytes;
+    row.response = result.payload.GetSize();
+    row.attempts = attempts.count;
+    row.lastAttempt = result.submitted;
+    row.channel = result.channel;
+    AddRow(m_transactions, row);
     if (!result.IsSuccess())
     {
         m_failures[round].Add(client, result.code, result.error);
@@ -166,11 +144,21 @@ LedgerRecorder::AddAttempt(Attempts& attempts,
         return;
     }
     const auto& [channel, conflict] = found.mapped();
-    auto& table = m_conflicts;
-    table.Cell(m_run).Cell(result.ended).Cell(round).Cell(number).Cell(attempts.count);
-    table.Cell(client).Cell(operation).Cell(channel).Cell(result.block).Cell(result.code);
-    table.Cell(SpellKey(conflict.key)).Cell(SpellKey(conflict.rangeEnd.value_or("")));
-    table.Cell(conflict.isWithinBlock ? "same-block" : "earlier-block").EndRow();
+    ConflictRow row;
+    row.run = m_run;
+    row.time = result.ended;
+    row.round = round;
+    row.id = number;
+    row.attempt = attempts.count;
+    row.client = client;
+    row.operation = operation;
+    row.channel = channel;
+    row.block = result.block;
+    row.code = result.code;
+    row.key = SpellKey(conflict.key);
+    row.rangeEnd = SpellKey(conflict.rangeEnd.value_or(""));
+    row.changedIn = conflict.isWithinBlock ? "same-block" : "earlier-block";
+    AddRow(m_conflicts, row);
 }
 
 void
@@ -206,25 +194,21 @@ LedgerRecorder::GetConflicts() const
 CsvTable
 LedgerRecorder::MakeBlocks() const
 {
-    CsvTable table({"run",
-                    "channel",
-                    "number",
-                    "reason",
-                    "transactions",
-                    "bytes",
-                    "cut_s",
-                    "agreed_s",
-                    "first_commit_s",
-                    "last_commit_s"});
+    auto table = MakeCsvTable(BlockRow::Describe());
     for (const auto& [key, block] : m_blocks)
     {
-        table.Cell(m_run).Cell(key.first).Cell(key.second).Cell(block.reason);
-        table.Cell(block.transactions).Cell(block.bytes);
-        AddTime(table, block.cut);
-        AddTime(table, block.agreed);
-        AddTime(table, block.firstCommit);
-        AddTime(table, block.lastCommit);
-        table.EndRow();
+        BlockRow row;
+        row.run = m_run;
+        row.channel = key.first;
+        row.number = key.second;
+        row.reason = block.reason;
+        row.transactions = block.transactions;
+        row.bytes = block.bytes;
+        row.cut = TimeCell::IfReached(block.cut);
+        row.agreed = TimeCell::IfReached(block.agreed);
+        row.firstCommit = TimeCell::IfReached(block.firstCommit);
+        row.lastCommit = TimeCell::IfReached(block.lastCommit);
+        AddRow(table, row);
     }
     return table;
 }
@@ -267,14 +251,18 @@ LedgerRecorder::WatchOrderer(Ptr<FabricOrderer> orderer, const std::string& name
         "LeaderElected",
         MakeSink<Text, Text, uint64_t>([this](Text channel, Text leader, uint64_t term) {
             m_leaders[channel] = leader;
-            m_events.Add(leader, "leader-elected", channel + " term " + std::to_string(term));
+            m_events.Add(leader,
+                         "leader-elected",
+                         channel + " term " + std::to_string(term),
+                         EventFields().Channel(channel));
         }));
     orderer->TraceConnectWithoutContext(
         "MessagesLost",
         MakeSink<Text, uint64_t>([this, name](Text channel, uint64_t count) {
             m_events.Add(name,
                          "messages-lost",
-                         channel + " " + std::to_string(count) + " acknowledged, not ordered");
+                         channel + " " + std::to_string(count) + " acknowledged, not ordered",
+                         EventFields().Channel(channel).Count(count));
         }));
 }
 
@@ -289,7 +277,8 @@ LedgerRecorder::RecordResumption(const std::string& channel, uint64_t number)
                      "commits-resumed",
                      channel + " block " + std::to_string(number) + ", " +
                          std::to_string((block.firstCommit - since).GetSeconds()) + " s after " +
-                         what);
+                         what,
+                     EventFields().Channel(channel).Duration(block.firstCommit - since));
     };
     if (block.leader.empty())
     {
@@ -348,25 +337,30 @@ LedgerRecorder::WatchPeer(Ptr<FabricPeer> peer, const std::string& name)
                 // Honest clients meet read conflicts, too: conflicts.csv has them.
                 if (code != fabric::MVCC_READ_CONFLICT && code != fabric::PHANTOM_READ_CONFLICT)
                 {
-                    const auto reason = static_cast<fabric::TxValidationCode>(code);
+                    const std::string reason =
+                        fabric::TxValidationCode_Name(static_cast<fabric::TxValidationCode>(code));
                     m_events.Add(name,
                                  "rejected",
-                                 channel + " block " + std::to_string(number) + ": " +
-                                     fabric::TxValidationCode_Name(reason));
+                                 channel + " block " + std::to_string(number) + ": " + reason,
+                                 EventFields().Channel(channel).Code(reason));
                 }
             }));
     peer->TraceConnectWithoutContext(
         "ProposalRefused",
         MakeSink<Text, Text, Text>([this, name](Text channel, Text, Text reason) {
             // A real program may name any channel, also one that looks like a formula.
-            m_events.Add(name, "refused", "channel " + channel + ": " + reason);
+            m_events.Add(name,
+                         "refused",
+                         "channel " + channel + ": " + reason,
+                         EventFields().Channel(channel).Cause(reason));
         }));
     peer->TraceConnectWithoutContext(
         "BlockRefused",
         MakeSink<Text, uint64_t, Text>([this, name](Text channel, uint64_t number, Text reason) {
             m_events.Add(name,
                          "refused",
-                         channel + " block " + std::to_string(number) + ": " + reason);
+                         channel + " block " + std::to_string(number) + ": " + reason,
+                         EventFields().Channel(channel).Cause(reason));
         }));
 }
 

@@ -29,7 +29,7 @@ class EventLog;
  * @brief Makes transactions.csv, blocks.csv and conflicts.csv, and writes elections, losses and
  * failures to the event log.
  *
- * doc/fabric.rst has the columns. The row of a block says when and why its leader cut it, when the
+ * fabric-keys.cc has the columns. The row of a block says when and why its leader cut it, when the
  * first orderer knew that it was agreed on, and when the first and the last peer had committed it.
  * Its bytes are those of a peer's copy. A transaction has one row, however often it is sent; each
  * attempt that ends in a read conflict has a row in conflicts.csv (doc/conflicts.rst).
@@ -75,7 +75,7 @@ class LedgerRecorder
     BlockTimes GetBlockTimes(const std::string& channel, uint64_t number) const;
 
   private:
-    struct BlockRow
+    struct Block
     {
         std::string reason; //!< empty: no watched orderer has cut it
         std::string leader; //!< name of the orderer that cut it; empty likewise
@@ -123,7 +123,7 @@ class LedgerRecorder
     std::map<std::string, std::pair<std::string, ReadConflict>> m_found;
     std::map<std::pair<std::string, uint64_t>, Attempts> m_retried; //!< by round and number
     std::map<std::string, FailureTally> m_failures;                 //!< by round
-    std::map<std::pair<std::string, uint64_t>, BlockRow> m_blocks;  //!< by channel and number
+    std::map<std::pair<std::string, uint64_t>, Block> m_blocks;     //!< by channel and number
     std::map<std::string, std::string> m_leaders; //!< names, by channel: who was elected last
     std::map<std::string, Crash> m_crashes;       //!< by channel: the leader's, until a new block
 };

@@ -6,6 +6,7 @@
 
 #include "key-message-recorder.h"
 
+#include "ns3/key-verification-rows.h"
 #include "ns3/mtp-topic.h"
 #include "ns3/simulator.h"
 #include "ns3/trace-handlers.h"
@@ -19,16 +20,7 @@ KeyMessageRecorder::KeyMessageRecorder(uint64_t run, uint32_t devices)
     : m_run(run),
       m_devices(devices),
       m_clock(devices),
-      m_table({"run",
-               "sent_s",
-               "received_s",
-               "from",
-               "to",
-               "topic",
-               "message",
-               "exchange",
-               "detail",
-               "bytes"})
+      m_table(MakeCsvTable(MessageRow::Describe()))
 {
 }
 
@@ -118,9 +110,18 @@ KeyMessageRecorder::Add(const MessageHop& hop,
                         const KeyMessageText& text,
                         uint32_t packetBytes)
 {
-    m_table.Cell(m_run).Cell(hop.left).Cell(hop.came).Cell(from).Cell(to).Cell(topic);
-    m_table.Cell(text.message).Cell(text.exchange).Cell(text.detail).Cell(packetBytes);
-    m_table.EndRow();
+    MessageRow row;
+    row.run = m_run;
+    row.sent = hop.left;
+    row.received = hop.came;
+    row.from = from;
+    row.to = to;
+    row.topic = topic;
+    row.message = text.message;
+    row.exchange = text.exchange;
+    row.detail = text.detail;
+    row.bytes = packetBytes;
+    AddRow(m_table, row);
 }
 
 } // namespace iotledger

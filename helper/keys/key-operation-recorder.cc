@@ -6,6 +6,8 @@
 
 #include "key-operation-recorder.h"
 
+#include "ns3/key-verification-rows.h"
+
 namespace ns3
 {
 namespace iotledger
@@ -13,25 +15,7 @@ namespace iotledger
 
 KeyOperationRecorder::KeyOperationRecorder(uint64_t run, KeyOperationTracker& tracker)
     : m_run(run),
-      m_table({"run",
-               "protocol",
-               "operation",
-               "id",
-               "source",
-               "target",
-               "devices",
-               "start_s",
-               "end_s",
-               "latency_s",
-               "outcome",
-               "keygen_s",
-               "crypto_s",
-               "network_s",
-               "broker_s",
-               "device_s",
-               "replies",
-               "mismatches",
-               "bytes"})
+      m_table(MakeCsvTable(OperationRow::Describe()))
 {
     tracker.Listen([this](const KeyOperation& operation) { Write(operation); });
 }
@@ -46,14 +30,27 @@ void
 KeyOperationRecorder::Write(const KeyOperation& operation)
 {
     const auto parts = operation.GetParts();
-    m_table.Cell(m_run).Cell(operation.target.IsDevice() ? "mtp" : "sscp");
-    m_table.Cell(operation.operation).Cell(operation.id);
-    m_table.Cell(operation.sourceName).Cell(operation.targetName).Cell(operation.devices);
-    m_table.Cell(operation.start).Cell(operation.end).Cell(operation.end - operation.start);
-    m_table.Cell(operation.outcome);
-    m_table.Cell(parts.keygen).Cell(parts.crypto).Cell(parts.network);
-    m_table.Cell(parts.broker).Cell(parts.device);
-    m_table.Cell(operation.replies).Cell(operation.mismatches).Cell(operation.bytes).EndRow();
+    OperationRow row;
+    row.run = m_run;
+    row.protocol = operation.target.IsDevice() ? "mtp" : "sscp";
+    row.operation = operation.operation;
+    row.id = operation.id;
+    row.source = operation.sourceName;
+    row.target = operation.targetName;
+    row.devices = operation.devices;
+    row.start = operation.start;
+    row.end = operation.end;
+    row.latency = operation.end - operation.start;
+    row.outcome = operation.outcome;
+    row.keygen = parts.keygen;
+    row.crypto = parts.crypto;
+    row.network = parts.network;
+    row.broker = parts.broker;
+    row.device = parts.device;
+    row.replies = operation.replies;
+    row.mismatches = operation.mismatches;
+    row.bytes = operation.bytes;
+    AddRow(m_table, row);
 }
 
 } // namespace iotledger

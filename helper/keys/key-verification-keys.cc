@@ -4,6 +4,7 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "ns3/key-verification-rows.h"
 #include "ns3/own-parts.h"
 #include "ns3/section-description.h"
 
@@ -141,9 +142,33 @@ DescribeKeyVerification()
         {"revoked-certificate", Target::NO_NODE, "", {},
             "An attacker connects with a certificate that is revoked.", true},
     };
+    section.events = {
+        {"tamper-key", "The device's copy of a key was replaced."},
+        {"compromise", "A device or the broker started to lie about keys."},
+        {"key-mismatch", "A verification found a different key."},
+        {"answer-missing", "A device did not answer a verification in time."},
+        {"undeliverable",
+            "Data could not be sent or did not arrive, or a topic to subscribe to was unknown."},
+        {"tampered-send-caught",
+            "The device tried to send with a false copy of a key. Verification failed, and "
+            "nothing was sent."},
+        {"tampered-send-missed", "The device sent data with a false copy of a key."},
+        {"eavesdropped", "The attacker decrypted data."},
+        {"request-refused", "The broker refused an SSCP request of this client.", {
+            {"cause", "The reason."}}},
+        {"replay-accepted", "The node accepted a replayed message."},
+        {"replay-refused", "The node refused a replayed message, or the attacker."},
+        {"sybil-accepted", "The broker registered a made-up device."},
+        {"sybil-refused", "The broker did not admit the attacker or a made-up device."},
+        {"flood-accepted", "The broker accepted all messages of a flood."},
+        {"flood-refused", "The broker refused the attacker or messages of its flood."},
+        {"revoked-certificate-accepted",
+            "The broker admitted an attacker with a revoked certificate."},
+        {"revoked-certificate-refused",
+            "The broker refused an attacker with a revoked certificate."},
+    };
     // clang-format on
-    section.tables = {{"operations", {"protocol", "operation", "source", "target", "outcome"}},
-                      {"messages", {"from", "to", "topic", "message", "exchange", "detail"}}};
+    section.tables = {OperationRow::Describe(), MessageRow::Describe()};
     section.brings = {"mqtt"};
     for (const char* key :
          {"devices", "pairs", "protocol", "protectTopicKey", "topics", "verification"})
@@ -151,6 +176,84 @@ DescribeKeyVerification()
         section.related.push_back(section.name + "." + key);
     }
     return section;
+}
+
+const ResultTable&
+OperationRow::Describe()
+{
+    using Row = OperationRow;
+    // clang-format off
+    static const auto table = DescribeTable("operations", ResultTable::Join::APPEND,
+        "One row per key verification operation, and per result of an attack from a separate "
+        "attacker node. The five stages add up to the latency exactly: they are measured hop by "
+        "hop along the path that finished last.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("protocol", &Row::protocol, "", "mtp or sscp."),
+        Column("operation", &Row::operation, "",
+            "register, pubcheck, datasend, topic-register, topic-subscribe, topic-send, or the "
+            "type of an attack."),
+        Column("id", &Row::id, "", "Number of the operation in order of start, from 1."),
+        Column("source", &Row::source, "",
+            "The device that started the operation, or the attacker."),
+        Column("target", &Row::target, "",
+            "The device or topic that it concerns, all, or the victim of the attack."),
+        Column("devices", &Row::devices, "",
+            "Number of devices that take part, including the source. For topic-register, the "
+            "recipients of the broadcast."),
+        Column("start_s", &Row::start, "s", "When the operation started."),
+        Column("end_s", &Row::end, "s", "When it ended."),
+        Column("latency_s", &Row::latency, "s", "Time from start_s to end_s; 0 for an attack."),
+        Column("outcome", &Row::outcome, "",
+            "ok, mismatch, timeout or undeliverable. For an attack, accepted or refused."),
+        Column("keygen_s", &Row::keygen, "s",
+            "Stage: generating the key pair, in SSCP also at the broker."),
+        Column("crypto_s", &Row::crypto, "s",
+            "Stage: encrypting and decrypting, in SSCP also at the broker."),
+        Column("network_s", &Row::network, "s",
+            "Stage: messages in transit, including waits in connections and for an answer that "
+            "never arrives."),
+        Column("broker_s", &Row::broker, "s", "Stage: the broker's queue and processing."),
+        Column("device_s", &Row::device, "s",
+            "Stage: the devices' queues and the rest of their processing."),
+        Column("replies", &Row::replies, "", "Number of answers to a verification."),
+        Column("mismatches", &Row::mismatches, "",
+            "Number of answers that reported a different key, plus one if the sender's "
+            "verification strategy found a difference itself."),
+        Column("bytes", &Row::bytes, "B",
+            "The operation's MQTT packets to and from the broker; with TLS, its TLS records. An "
+            "announcement of several keys counts with the first of them."),
+    });
+    // clang-format on
+    return table;
+}
+
+const ResultTable&
+MessageRow::Describe()
+{
+    using Row = MessageRow;
+    // clang-format off
+    static const auto table = DescribeTable("messages", ResultTable::Join::APPEND,
+        "With --messages, one row per MQTT PUBLISH that carries an MTP or SSCP message from a "
+        "device to the broker, or from the broker to a device, in the order in which the "
+        "receivers read them.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("sent_s", &Row::sent, "s", "When the message was written to the connection."),
+        Column("received_s", &Row::received, "s", "When it had arrived completely."),
+        Column("from", &Row::from, "", "The sender."),
+        Column("to", &Row::to, "", "The receiver."),
+        Column("topic", &Row::topic, "", "MQTT topic."),
+        Column("message", &Row::message, "",
+            "Type of the message, such as register, keys or verify. Those of SSCP begin with "
+            "topic-."),
+        Column("exchange", &Row::exchange, "",
+            "Identifies a verification together with the data sent after it: device1#2 is the "
+            "second exchange of device 1."),
+        Column("detail", &Row::detail, "",
+            "Whose key, which topic or which answer the message carries."),
+        Column("bytes", &Row::bytes, "B", "Size of the MQTT packet."),
+    });
+    // clang-format on
+    return table;
 }
 
 } // namespace iotledger

@@ -68,13 +68,20 @@ BrokerEvents::Watch(Ptr<MqttBridge> bridge, const std::string& remote)
 void
 BrokerEvents::HandleMalformed(const std::string& clientId, const std::string& reason)
 {
-    m_events.Add(m_node, "malformed", BlameClient(clientId, reason));
+    m_events.Add(m_node,
+                 "malformed",
+                 BlameClient(clientId, reason),
+                 EventFields().Peer(clientId).Cause(reason));
 }
 
 void
 BrokerEvents::HandleRefused(const std::string& clientId, MqttReasonCode reason)
 {
-    m_events.Add(m_node, "refused", BlameClient(clientId, Describe(reason)));
+    const std::string why = Describe(reason);
+    m_events.Add(m_node,
+                 "refused",
+                 BlameClient(clientId, why),
+                 EventFields().Peer(clientId).Cause(why));
 }
 
 void
@@ -84,7 +91,8 @@ BrokerEvents::HandleDropped(const std::string& clientId, const MqttPublish& publ
     {
         m_events.Add(m_node,
                      "message-dropped",
-                     "of " + publish.topic + " for " + DescribeClient(clientId));
+                     "of " + publish.topic + " for " + DescribeClient(clientId),
+                     EventFields().Peer(clientId).Count(1));
     }
 }
 
@@ -96,7 +104,8 @@ BrokerEvents::Finish()
         m_events.Add(m_node,
                      "backlog-overflow",
                      std::to_string(m_overflows) + " dropped, " + std::to_string(m_syns) +
-                         " of them SYNs");
+                         " of them SYNs",
+                     EventFields().Count(m_overflows));
     }
     for (const auto& [clientId, dropped] : m_dropped)
     {
@@ -105,7 +114,8 @@ BrokerEvents::Finish()
             m_events.Add(m_node,
                          "message-dropped",
                          std::to_string(dropped - MOST_TOLD) + " more for " +
-                             DescribeClient(clientId));
+                             DescribeClient(clientId),
+                         EventFields().Peer(clientId).Count(dropped - MOST_TOLD));
         }
     }
 }

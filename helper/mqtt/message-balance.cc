@@ -6,6 +6,8 @@
 
 #include "message-balance.h"
 
+#include "ns3/mqtt-rows.h"
+
 #include <iterator>
 
 namespace ns3
@@ -67,17 +69,19 @@ MessageBalance::Add(std::string_view group,
 CsvTable
 MessageBalance::MakeTable(uint64_t run) const
 {
-    CsvTable table({"run", "group", "subscriber", "outcome", "cause", "node", "count"});
+    auto table = MakeCsvTable(BalanceRow::Describe());
     for (const auto& [key, count] : m_counts)
     {
-        table.Cell(run);
-        for (std::string_view rest = key; !rest.empty();)
+        BalanceRow row;
+        row.run = run;
+        std::string_view rest = key;
+        for (auto* text : {&row.group, &row.subscriber, &row.outcome, &row.cause, &row.node})
         {
-            const auto text = rest.substr(0, rest.find('\0'));
-            table.Cell(text);
-            rest.remove_prefix(text.size() + 1);
+            *text = rest.substr(0, rest.find('\0'));
+            rest.remove_prefix(text->size() + 1);
         }
-        table.Cell(count).EndRow();
+        row.count = count;
+        AddRow(table, row);
     }
     return table;
 }

@@ -7,6 +7,7 @@
 #include "message-tracker.h"
 
 #include "ns3/direct-simulator.h"
+#include "ns3/mqtt-rows.h"
 #include "ns3/mqtt-string.h"
 #include "ns3/prefetch.h"
 #include "ns3/trace-handlers.h"
@@ -309,15 +310,7 @@ class MessageTracker::Broker final : public MqttBrokerObserver
 MessageTracker::MessageTracker(uint64_t run, const MqttNetwork& mqtt, const NodeOutages& outages)
     : m_run(run),
       m_outages(outages),
-      m_deliveries({"run",
-                    "publisher",
-                    "group",
-                    "subscriber",
-                    "topic",
-                    "sent_s",
-                    "latency_s",
-                    "outcome",
-                    "cause"})
+      m_deliveries(MakeCsvTable(DeliveryRow::Describe()))
 {
     AddClient("", "", 0);
     for (const auto& broker : mqtt.GetBrokers())
@@ -802,10 +795,20 @@ MessageTracker::Count(const Message& message, const Copy& copy)
     }
     if (copy.subscriber != 0 && (publisher.isTimed || copy.isTimed))
     {
-        m_deliveries.Cell(m_run).Cell(publisher.id).Cell(m_groups[publisher.group]);
-        m_deliveries.Cell(subscriber.id).Cell(message.topic).Cell(message.sent);
-        isDelivered ? m_deliveries.Cell(copy.time - message.sent) : m_deliveries.Cell("");
-        m_deliveries.Cell(copy.fate.GetOutcomeName()).Cell(copy.fate.GetCauseName()).EndRow();
+        DeliveryRow row;
+        row.run = m_run;
+        row.publisher = publisher.id;
+        row.group = m_groups[publisher.group];
+        row.subscriber = subscriber.id;
+        row.topic = message.topic;
+        row.sent = message.sent;
+        if (isDelivered)
+        {
+            row.latency = copy.time - message.sent;
+        }
+        row.outcome = copy.fate.GetOutcomeName();
+        row.cause = copy.fate.GetCauseName();
+        AddRow(m_deliveries, row);
     }
 }
 

@@ -4,6 +4,7 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "ns3/mqtt-rows.h"
 #include "ns3/section-description.h"
 
 namespace ns3
@@ -82,13 +83,84 @@ DescribeMqtt()
     section.roles = {
         {"broker", {"broker*"}, false, {}, "([1-9][0-9]*)?"},
     };
+    section.events = {
+        {"malformed",
+            "A client violated the MQTT protocol, and the broker closed its connection.", {
+            {"peer", "The client. Empty if it has no identifier yet."},
+            {"cause", "The violation."}}},
+        {"refused", "An MQTT broker refused a client or its request.", {
+            {"peer", "The client. Empty if it has no identifier yet."},
+            {"cause", "The reason."}}},
+        {"message-dropped",
+            "A broker or bridge had no room for a message: the first ten for a client have a "
+            "row each, and a final row counts the rest. Or a client or bridge dropped messages "
+            "of QoS 0 while it had no connection.", {
+            {"peer",
+                "The recipient for which there was no room. Empty for messages dropped without a "
+                "connection."},
+            {"count", "Number of messages."}}},
+        {"backlog-overflow",
+            "At the end of the run: the broker's listen backlog was full, so it dropped "
+            "segments of clients that were connecting.", {
+            {"count", "Number of segments dropped."}}},
+    };
     // clang-format on
-    section.tables = {{"handshakes", {"node", "client", "kind"}},
-                      {"balance", {"group", "subscriber", "outcome", "cause", "node"}}};
+    section.tables = {BalanceRow::Describe(), DeliveryRow::Describe()};
     section.isAskedFor = [](const ScenarioValue&) {
         return false;
     }; // sections with clients bring it
     return section;
+}
+
+const ResultTable&
+BalanceRow::Describe()
+{
+    using Row = BalanceRow;
+    // clang-format off
+    static const auto table = DescribeTable("balance", ResultTable::Join::ADD_COUNTS,
+        "One row per group of publishers, subscriber, outcome, cause and node. The table "
+        "accounts for every MQTT message of the run, once for each of its subscribers.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("group", &Row::group, "", "Group of the publishers, such as publisher or sensor."),
+        Column("subscriber", &Row::subscriber, "",
+            "Client identifier of the subscriber, or the filter of a shared subscription. Empty "
+            "if there is no subscriber."),
+        Column("outcome", &Row::outcome, "",
+            "ok, lost, in-flight (at the end of the run) or no-subscriber."),
+        Column("cause", &Row::cause, "",
+            "Why the messages were lost, or what blocks them if they are in flight. Otherwise "
+            "empty."),
+        Column("node", &Row::node, "",
+            "The client on whose connection they were lost or are blocked. Otherwise empty."),
+        Column("count", &Row::count, "", "Number of messages."),
+    });
+    // clang-format on
+    return table;
+}
+
+const ResultTable&
+DeliveryRow::Describe()
+{
+    using Row = DeliveryRow;
+    // clang-format off
+    static const auto table = DescribeTable("deliveries", ResultTable::Join::APPEND,
+        "One row per message and subscriber, if the publisher or the subscriber is a programmed "
+        "device.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("publisher", &Row::publisher, "", "Client identifier of the publisher."),
+        Column("group", &Row::group, "", "Group of the publisher."),
+        Column("subscriber", &Row::subscriber, "",
+            "Client identifier of the subscriber, or the filter of a shared subscription."),
+        Column("topic", &Row::topic, "", "Topic of the message."),
+        Column("sent_s", &Row::sent, "s", "When publish was called."),
+        Column("latency_s", &Row::latency, "s",
+            "Time from sent_s until the subscriber's client received the message. Empty unless "
+            "the outcome is ok."),
+        Column("outcome", &Row::outcome, "", "As in balance.csv."),
+        Column("cause", &Row::cause, "", "As in balance.csv."),
+    });
+    // clang-format on
+    return table;
 }
 
 } // namespace iotledger

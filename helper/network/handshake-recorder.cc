@@ -7,6 +7,7 @@
 #include "handshake-recorder.h"
 
 #include "ns3/inet-socket-address.h"
+#include "ns3/network-rows.h"
 #include "ns3/simulator.h"
 #include "ns3/trace-handlers.h"
 
@@ -17,15 +18,7 @@ namespace iotledger
 
 HandshakeRecorder::HandshakeRecorder(uint64_t run)
     : m_run(run),
-      m_table({"run",
-               "node",
-               "client",
-               "kind",
-               "start_s",
-               "latency_s",
-               "rx_bytes",
-               "tx_bytes",
-               "attempts"})
+      m_table(MakeCsvTable(HandshakeRow::Describe()))
 {
 }
 
@@ -52,8 +45,13 @@ HandshakeRecorder::Finish()
     {
         if (attempt.count > 0)
         {
-            m_table.Cell(m_run).Cell("").Cell(attempt.node).Cell("failed").Cell(attempt.start);
-            m_table.Cell("").Cell("").Cell("").Cell(std::exchange(attempt.count, 0)).EndRow();
+            HandshakeRow row;
+            row.run = m_run;
+            row.client = attempt.node;
+            row.kind = "failed";
+            row.start = attempt.start;
+            row.attempts = std::exchange(attempt.count, 0);
+            AddRow(m_table, row);
         }
     }
 }
@@ -74,9 +72,17 @@ HandshakeRecorder::Record(const std::string& server,
         return;
     }
     auto& [client, start, count] = m_attempts[InetSocketAddress::ConvertFrom(peer).GetIpv4()];
-    m_table.Cell(m_run).Cell(server).Cell(client).Cell(summary.isResumed ? "resumed" : "full");
-    m_table.Cell(start).Cell(Simulator::Now() - start);
-    m_table.Cell(summary.received).Cell(summary.sent).Cell(std::exchange(count, 0)).EndRow();
+    HandshakeRow row;
+    row.run = m_run;
+    row.node = server;
+    row.client = client;
+    row.kind = summary.isResumed ? "resumed" : "full";
+    row.start = start;
+    row.latency = Simulator::Now() - start;
+    row.received = summary.received;
+    row.sent = summary.sent;
+    row.attempts = std::exchange(count, 0);
+    AddRow(m_table, row);
 }
 
 } // namespace iotledger

@@ -4,6 +4,7 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "ns3/network-rows.h"
 #include "ns3/section-description.h"
 
 namespace ns3
@@ -154,7 +155,12 @@ DescribeNetwork()
             "The node's link carries nothing, in either direction. Nobody is told: connections "
             "time out."},
     };
+    section.events = {
+        {"link-down", "The node's link went down."},
+        {"link-down-ended", "The node's link is up again."},
+    };
     // clang-format on
+    section.tables = {HandshakeRow::Describe()};
     section.isAskedFor = [](const ScenarioValue&) { return true; };
     section.related = {"hosts",
                        "crypto",
@@ -164,6 +170,36 @@ DescribeNetwork()
                        "network.link.profile",
                        "mqtt.profile"};
     return section;
+}
+
+const ResultTable&
+HandshakeRow::Describe()
+{
+    using Row = HandshakeRow;
+    // clang-format off
+    static const auto table = DescribeTable("handshakes", ResultTable::Join::APPEND,
+        "With results.handshakes, one row per TLS handshake that an MQTT broker completed. A "
+        "client whose attempts were still failing when the run ended has a final row of the "
+        "kind failed.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("node", &Row::node, "", "The broker. Empty if the kind is failed."),
+        Column("client", &Row::client, "", "The client's node."),
+        Column("kind", &Row::kind, "", "full, resumed or failed."),
+        Column("start_s", &Row::start, "s", "When the client started its last attempt to connect."),
+        Column("latency_s", &Row::latency, "s",
+            "Time from start_s until the broker accepted the client, including TCP's handshake. "
+            "Empty if the kind is failed."),
+        Column("rx_bytes", &Row::received, "B",
+            "TLS records that the broker received, including session tickets. Empty if the kind "
+            "is failed."),
+        Column("tx_bytes", &Row::sent, "B",
+            "TLS records that the broker sent, including session tickets. Empty if the kind is "
+            "failed."),
+        Column("attempts", &Row::attempts, "",
+            "The client's connection attempts since its previous row."),
+    });
+    // clang-format on
+    return table;
 }
 
 } // namespace iotledger

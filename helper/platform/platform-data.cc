@@ -172,7 +172,10 @@ PlatformData::Retrieve(const std::string& node,
                          const auto reason = Describe(verdict);
                          if (verdict != DataVerdict::GENUINE)
                          {
-                             m_network.events.Add(node, "data-refused", reason);
+                             m_network.events.Add(node,
+                                                  "data-refused",
+                                                  reason,
+                                                  EventFields().Cause(reason));
                          }
                          retrieved(verdict == DataVerdict::GENUINE     ? 0
                                    : verdict == DataVerdict::MALFORMED ? INVALID_REQUEST

@@ -6,6 +6,7 @@
 
 #include "ns3/node-group.h"
 #include "ns3/own-parts.h"
+#include "ns3/platform-rows.h"
 #include "ns3/section-description.h"
 
 #include <string>
@@ -129,7 +130,16 @@ DescribePlatform()
         Attribute("platform.applications[].refreshInterval", "ServiceApplication",
             "RefreshInterval"),
     };
+    section.events = {
+        {"alter-data",
+            "Somebody started to alter the off-chain data that this application stores."},
+        {"data-refused",
+            "The device refused off-chain data that is missing, altered, not sealed for it, or "
+            "not signed by a member of the ledger's organizations.", {
+            {"cause", "The reason."}}},
+    };
     // clang-format on
+    section.tables = {RequestRow::Describe()};
     const auto arrivals = ListArrivalKeys("platform.applications", "requests");
     section.keys.insert(section.keys.end(), arrivals.begin(), arrivals.end());
     // clang-format off
@@ -145,7 +155,6 @@ DescribePlatform()
             "Somebody alters the data that an application puts into a store."},
     };
     // clang-format on
-    section.tables = {{"requests", {"application", "provider", "service", "outcome"}}};
     section.brings = {"fabric", "workload"};
     section.related = {"platform"};
     return section;
@@ -185,6 +194,75 @@ DescribeDeviceLedger()
         return scenario.Find("devices") && (scenario.Find("fabric") || scenario.Find("platform"));
     };
     return section;
+}
+
+const ResultTable&
+RequestRow::Describe()
+{
+    using Row = RequestRow;
+    // clang-format off
+    static const auto table = DescribeTable("requests", ResultTable::Join::APPEND,
+        "One row per service request, in order of completion, with the time of each stage. A "
+        "time is empty if the request did not reach that stage. Without an MQTT gateway, the "
+        "gateway's stages take no time. A retry at another device has its own row.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("id", &Row::id, "", "UUID of the request."),
+        Column("application", &Row::application, "",
+            "The requester: an application, a gateway, or a device that requests another "
+            "service."),
+        Column("provider", &Row::provider, "",
+            "The device that was asked. Empty if there was none."),
+        Column("service", &Row::service, "", "Name of the service. Empty if no device was asked."),
+        Column("attempt", &Row::attempt, "", "Number of the attempt, from 1."),
+        Column("start_s", &Row::start, "s", "When the application started the request."),
+        Column("broker_s", &Row::atBroker, "s",
+            "When the MQTT broker received the application's call."),
+        Column("gateway_s", &Row::atGateway, "s", "When the gateway received the call."),
+        Column("forwarded_s", &Row::forwarded, "s",
+            "When the gateway's batch was full or timed out."),
+        Column("queried_s", &Row::queried, "s",
+            "When the registry had confirmed to the application, or its gateway, that the "
+            "service exists."),
+        Column("stored_s", &Row::stored, "s",
+            "When the off-chain data, if any, was stored, and the request referred to it."),
+        Column("requested_s", &Row::requested, "s",
+            "When the request was endorsed, and submitted for ordering."),
+        Column("request_ordered_s", &Row::requestOrdered, "s",
+            "When the orderers had agreed on the request's block."),
+        Column("request_committed_s", &Row::requestCommitted, "s",
+            "When the first peer had committed that block."),
+        Column("request_notified_s", &Row::requestNotified, "s",
+            "When the device received the event."),
+        Column("request_fetched_s", &Row::requestFetched, "s",
+            "When the device had read the request from the ledger."),
+        Column("retrieved_s", &Row::retrieved, "s",
+            "When the device had fetched and verified the off-chain data."),
+        Column("acted_s", &Row::acted, "s",
+            "When the device had acted, and had the response of any service that it requested in "
+            "turn."),
+        Column("responded_s", &Row::responded, "s",
+            "When the response was endorsed, and submitted for ordering."),
+        Column("response_ordered_s", &Row::responseOrdered, "s",
+            "When the orderers had agreed on the response's block."),
+        Column("response_committed_s", &Row::responseCommitted, "s",
+            "When the first peer had committed that block."),
+        Column("response_notified_s", &Row::responseNotified, "s",
+            "When the application received the event."),
+        Column("response_fetched_s", &Row::responseFetched, "s",
+            "When the application, or its gateway, had read the response."),
+        Column("delivered_s", &Row::delivered, "s", "When the application had the response."),
+        Column("latency_s", &Row::latency, "s",
+            "Time from start_s until the request ended, whatever its outcome."),
+        Column("outcome", &Row::outcome, "",
+            "ok (the device carried out the request), refused (it responded with a nonzero "
+            "status), unavailable (the service was not registered), timeout (no response "
+            "arrived) or failed (a transaction failed, or the requester crashed)."),
+        OrNumber(Column("code", &Row::code, "",
+            "The device's status, Fabric's code for the failed transaction, RESPONSE_NOT_FOUND "
+            "or CRASHED. Python reads the column as numbers if it has only statuses.")),
+    });
+    // clang-format on
+    return table;
 }
 
 } // namespace iotledger

@@ -6,6 +6,8 @@
 
 #include "request-recorder.h"
 
+#include "ns3/platform-rows.h"
+
 namespace ns3
 {
 namespace iotledger
@@ -40,34 +42,7 @@ RequestRecorder::HandleRequest(const HandledRequest& request)
 CsvTable
 RequestRecorder::MakeTable(const LedgerRecorder& ledger) const
 {
-    CsvTable table({"run",
-                    "id",
-                    "application",
-                    "provider",
-                    "service",
-                    "attempt",
-                    "start_s",
-                    "broker_s",
-                    "gateway_s",
-                    "forwarded_s",
-                    "queried_s",
-                    "stored_s",
-                    "requested_s",
-                    "request_ordered_s",
-                    "request_committed_s",
-                    "request_notified_s",
-                    "request_fetched_s",
-                    "retrieved_s",
-                    "acted_s",
-                    "responded_s",
-                    "response_ordered_s",
-                    "response_committed_s",
-                    "response_notified_s",
-                    "response_fetched_s",
-                    "delivered_s",
-                    "latency_s",
-                    "outcome",
-                    "code"});
+    auto table = MakeCsvTable(RequestRow::Describe());
     const HandledRequest unheard;
     for (const auto& [application, call, trip] : m_calls)
     {
@@ -79,39 +54,42 @@ RequestRecorder::MakeTable(const LedgerRecorder& ledger) const
         };
         const auto request = getBlock(handled.notified, handled.block);
         const auto response = getBlock(call.notified, call.block);
-        table.Cell(m_run).Cell(call.id).Cell(application);
-        if (call.service.empty())
+        RequestRow row;
+        row.run = m_run;
+        row.id = call.id;
+        row.application = application;
+        if (!call.service.empty())
         {
-            table.Cell("").Cell("");
+            row.provider = m_providers.at({call.service[0], call.service[1]});
+            row.service = call.service[2];
         }
-        else
+        row.attempt = call.attempt;
+        row.start = TimeCell::IfReached(trip.sent);
+        row.atBroker = TimeCell::IfReached(trip.atBroker);
+        row.atGateway = TimeCell::IfReached(trip.atGateway);
+        row.forwarded = TimeCell::IfReached(call.started);
+        row.queried = TimeCell::IfReached(call.queried);
+        row.stored = TimeCell::IfReached(call.prepared);
+        row.requested = TimeCell::IfReached(call.requested);
+        row.requestOrdered = TimeCell::IfReached(request.agreed);
+        row.requestCommitted = TimeCell::IfReached(request.committed);
+        row.requestNotified = TimeCell::IfReached(handled.notified);
+        row.requestFetched = TimeCell::IfReached(handled.fetched);
+        row.retrieved = TimeCell::IfReached(handled.retrieved);
+        row.acted = TimeCell::IfReached(handled.acted);
+        row.responded = TimeCell::IfReached(handled.responded);
+        row.responseOrdered = TimeCell::IfReached(response.agreed);
+        row.responseCommitted = TimeCell::IfReached(response.committed);
+        row.responseNotified = TimeCell::IfReached(call.notified);
+        row.responseFetched = TimeCell::IfReached(call.fetched);
+        if (!call.fetched.IsStrictlyNegative())
         {
-            table.Cell(m_providers.at({call.service[0], call.service[1]})).Cell(call.service[2]);
+            row.delivered = TimeCell::IfReached(trip.delivered);
         }
-        table.Cell(call.attempt);
-        for (const Time& time : {trip.sent,
-                                 trip.atBroker,
-                                 trip.atGateway,
-                                 call.started,
-                                 call.queried,
-                                 call.prepared,
-                                 call.requested,
-                                 request.agreed,
-                                 request.committed,
-                                 handled.notified,
-                                 handled.fetched,
-                                 handled.retrieved,
-                                 handled.acted,
-                                 handled.responded,
-                                 response.agreed,
-                                 response.committed,
-                                 call.notified,
-                                 call.fetched,
-                                 call.fetched.IsStrictlyNegative() ? call.fetched : trip.delivered})
-        {
-            time.IsStrictlyNegative() ? table.Cell("") : table.Cell(time);
-        }
-        table.Cell(trip.delivered - trip.sent).Cell(call.outcome).Cell(call.code).EndRow();
+        row.latency = trip.delivered - trip.sent;
+        row.outcome = call.outcome;
+        row.code = call.code;
+        AddRow(table, row);
     }
     return table;
 }

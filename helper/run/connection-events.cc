@@ -149,7 +149,8 @@ ConnectionEvents::Finish(Accounts& accounts)
             m_events.Add(node,
                          "connection-lost",
                          std::to_string(account.losses - MOST_TOLD) +
-                             " times more; the last: " + account.last);
+                             " times more; the last: " + account.last,
+                         EventFields().Count(account.losses - MOST_TOLD));
         }
     }
 }
@@ -167,7 +168,7 @@ ConnectionEvents::HandleLost(Accounts& accounts, Text node, Text remote, Text wh
     account.last = remote + ": " + why;
     if (isTold)
     {
-        m_events.Add(node, "connection-lost", account.last);
+        m_events.Add(node, "connection-lost", account.last, EventFields().Peer(remote).Cause(why));
     }
 }
 
@@ -187,7 +188,7 @@ ConnectionEvents::HandleMade(Accounts& accounts, Text node, Text remote)
     }
     if (found->second)
     {
-        m_events.Add(node, "connection-restored", remote);
+        m_events.Add(node, "connection-restored", remote, EventFields().Peer(remote));
         RecordDropped(node, account->second);
     }
     lost.erase(found);
@@ -200,7 +201,8 @@ ConnectionEvents::RecordDropped(Text node, Account& account)
     {
         m_events.Add(node,
                      "message-dropped",
-                     Counted(dropped, "messages") + " of QoS 0 without a connection");
+                     Counted(dropped, "messages") + " of QoS 0 without a connection",
+                     EventFields().Count(dropped));
     }
 }
 

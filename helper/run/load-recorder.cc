@@ -7,6 +7,7 @@
 #include "load-recorder.h"
 
 #include "ns3/node-list.h"
+#include "ns3/run-rows.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -21,7 +22,7 @@ namespace iotledger
 
 LoadRecorder::LoadRecorder(uint64_t run)
     : m_run(run),
-      m_table({"run", "begin_s", "time_s", "kind", "role", "node", "busy", "queue", "wait_s"})
+      m_table(MakeCsvTable(LoadRow::Describe()))
 {
 }
 
@@ -234,16 +235,17 @@ LoadRecorder::AddRow(const std::string& kind, const std::string& role, Group& gr
         const double share = std::min(
             static_cast<double>(most) / static_cast<double>((group.since - since).GetNanoSeconds()),
             1.0);
-        m_table.Cell(m_run)
-            .Cell(since)
-            .Cell(group.since)
-            .Cell(kind)
-            .Cell(role)
-            .Cell(*fullest)
-            .Cell(std::round(share * 1e9) / 1e9)
-            .Cell(*slowest)
-            .Cell(longest)
-            .EndRow();
+        LoadRow row;
+        row.run = m_run;
+        row.begin = since;
+        row.time = group.since;
+        row.kind = kind;
+        row.role = role;
+        row.node = *fullest;
+        row.busy = std::round(share * 1e9) / 1e9;
+        row.queue = *slowest;
+        row.wait = longest;
+        iotledger::AddRow(m_table, row);
     }
 }
 

@@ -10,6 +10,7 @@
 #include "ns3/host-helper.h"
 #include "ns3/net-device.h"
 #include "ns3/packet.h"
+#include "ns3/run-rows.h"
 #include "ns3/simulator.h"
 #include "ns3/trace-handlers.h"
 
@@ -46,23 +47,7 @@ ResourceRecorder::Source::Of(Ptr<Node> node,
 }
 
 ResourceRecorder::ResourceRecorder()
-    : m_table({"run",
-               "time_s",
-               "host",
-               "node",
-               "role",
-               "cpu_util",
-               "rx_bytes",
-               "tx_bytes",
-               "disk_write_bytes",
-               "disk_read_bytes",
-               "memory_bytes",
-               "process_cpu_s",
-               "idle_j",
-               "busy_j",
-               "radio_j",
-               "energy_j",
-               "measured_s"})
+    : m_table(MakeCsvTable(ResourceRow::Describe()))
 {
 }
 
@@ -346,19 +331,32 @@ ResourceRecorder::WriteRow(const Source& source, const Usage& usage, Time measur
     {
         return;
     }
-    m_table.Cell(m_run).Cell(usage.until).Cell(source.hostName).Cell(source.name).Cell(source.role);
-    m_table.Cell(used.busy.GetDouble() / (used.time.GetDouble() * source.host->GetCores()));
-    m_table.Cell(used.received).Cell(used.sent).Cell(used.written).Cell(used.read);
-    m_table.Cell(usage.memory);
-    source.processes.empty() ? m_table.Cell("") : m_table.Cell(used.process);
     const auto& [idle, busy, radio] = usage.joules;
-    const auto total =
-        idle && busy ? std::optional(*idle + *busy + radio.value_or(0)) : std::nullopt;
-    for (const auto& joules : {idle, busy, radio, total})
+    ResourceRow row;
+    row.run = m_run;
+    row.time = usage.until;
+    row.host = source.hostName;
+    row.node = source.name;
+    row.role = source.role;
+    row.utilization = used.busy.GetDouble() / (used.time.GetDouble() * source.host->GetCores());
+    row.received = used.received;
+    row.sent = used.sent;
+    row.written = used.written;
+    row.read = used.read;
+    row.memory = usage.memory;
+    if (!source.processes.empty())
     {
-        joules ? m_table.Cell(*joules) : m_table.Cell("");
+        row.process = used.process;
     }
-    m_table.Cell(measured).EndRow();
+    row.idle = idle;
+    row.busy = busy;
+    row.radio = radio;
+    if (idle && busy)
+    {
+        row.energy = *idle + *busy + radio.value_or(0);
+    }
+    row.measured = measured;
+    iotledger::AddRow(m_table, row);
 }
 
 } // namespace iotledger

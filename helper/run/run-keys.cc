@@ -4,6 +4,8 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "ns3/event-row.h"
+#include "ns3/run-rows.h"
 #include "ns3/section-description.h"
 #include "ns3/section.h"
 
@@ -38,12 +40,108 @@ DescribeResults()
         {"restart", Target::EVERY_NODE, "a node of the scenario", {},
             "The programs of a crashed node start again. Those of a running node crash first."},
     };
+    section.events = {
+        {"crash", "The node crashed."},
+        {"restart", "The node's programs started again."},
+        {"connection-lost",
+            "The node lost a connection. Each node writes at most ten such rows, and a final "
+            "row that counts all further losses.", {
+            {"peer",
+                "The other end: a broker, an MQTT client, or a server as host:port. Empty in the "
+                "final row."},
+            {"count", "Number of further losses. Empty except in the final row."},
+            {"cause", "Why the connection was lost. Empty in the final row."}}},
+        {"connection-restored", "The node has a lost connection again.", {
+            {"peer", "The other end, as in connection-lost."}}},
+        {"given-up", "The run stopped waiting for what detail names."},
+        {"log",
+            "A device program, or a script that runs the simulation, logged the text in detail."},
+    };
     // clang-format on
-    section.tables = {{"events", {"node", "event", "detail"}},
-                      {"resources", {"host", "node", "role"}},
-                      {"load", {"role", "node", "queue"}}};
+    section.tables = {EventRow::Describe(), ResourceRow::Describe(), LoadRow::Describe()};
     section.isAskedFor = [](const ScenarioValue&) { return true; };
     return section;
+}
+
+const ResultTable&
+ResourceRow::Describe()
+{
+    using Row = ResourceRow;
+    // clang-format off
+    static const auto table = DescribeTable("resources", ResultTable::Join::BY_TIME,
+        "One row per server and results.interval, covering the time since the node's previous "
+        "row. Every other node has a single row at the end of the run. After 3,600 samples, "
+        "consecutive samples in which all servers were idle share a row, so weight rows by "
+        "their duration.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("time_s", &Row::time, "s", "End of the time that the row covers."),
+        Column("host", &Row::host, "", "Host that the node runs on."),
+        Column("node", &Row::node, "", "Name of the node or process."),
+        Column("role", &Row::role, "",
+            "Role of the node. A programmed device has its group's name, and system is a host's "
+            "background load."),
+        Column("cpu_util", &Row::utilization, "",
+            "CPU utilization of the host, from 0 to 1, including everything else that runs on "
+            "it."),
+        Column("rx_bytes", &Row::received, "B",
+            "Received on the node's links, including link headers."),
+        Column("tx_bytes", &Row::sent, "B", "Sent on the node's links, including link headers."),
+        Column("disk_write_bytes", &Row::written, "B", "Written to disk by the node itself."),
+        Column("disk_read_bytes", &Row::read, "B", "Read from disk by the node itself."),
+        Column("memory_bytes", &Row::memory, "B",
+            "Memory in use at time_s: public keys, ledger, world state, queued messages and "
+            "connection buffers."),
+        Column("process_cpu_s", &Row::process, "s",
+            "CPU time of the node's own processes. Empty if it has none."),
+        Column("idle_j", &Row::idle, "J",
+            "Energy at the host's idle power, including while a program is down. Empty if the "
+            "host has no figure for it."),
+        Column("busy_j", &Row::busy, "J",
+            "Additional energy of busy cores. Nodes that share a host get equal shares of this "
+            "and of idle_j. Empty if the host has no figure for it."),
+        Column("radio_j", &Row::radio, "J",
+            "Energy of the radio, from the link profile or, without one, from the host's energy "
+            "per byte, which excludes listening. Empty if there is neither."),
+        Column("energy_j", &Row::energy, "J",
+            "Sum of idle_j, busy_j and radio_j. Empty unless the first two are known."),
+        Column("measured_s", &Row::measured, "s",
+            "Duration of the row, excluding time in which the run only waited for a timeout. A "
+            "row with 0 counts in no mean."),
+    });
+    // clang-format on
+    return table;
+}
+
+const ResultTable&
+LoadRow::Describe()
+{
+    using Row = LoadRow;
+    // clang-format off
+    static const auto table = DescribeTable("load", ResultTable::Join::BUSIEST,
+        "One row per sample of one kind of resource, across the nodes of one role. Idle "
+        "resources have no row.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("begin_s", &Row::begin, "s", "Start of the sample."),
+        Column("time_s", &Row::time, "s", "End of the sample."),
+        Column("kind", &Row::kind, "",
+            "The resource: cpu (all cores of a host, averaged), thread (a program's busiest "
+            "thread on a multicore host), disk, sending or receiving (the directions of a node's "
+            "link), trunk (one direction of a link between switches), inbox (packets that a "
+            "broker has not read yet) or outbox (QoS 1 and 2 messages queued at a broker because "
+            "a connected client's in-flight window is full)."),
+        Column("role", &Row::role, "", "Role of the nodes."),
+        Column("node", &Row::node, "",
+            "The busiest node during the sample. Empty if none was busy."),
+        Column("busy", &Row::busy, "", "Utilization of that node's resource, from 0 to 1."),
+        Column("queue", &Row::queue, "",
+            "The node with the longest queueing delay at time_s. Empty if nothing waited."),
+        Column("wait_s", &Row::wait, "s",
+            "That delay. For a core, disk or link, it is the work ahead of a new arrival, which "
+            "may extend beyond the end of the run. For an inbox or outbox, it is the age of the "
+            "oldest message."),
+    });
+    // clang-format on
+    return table;
 }
 
 } // namespace iotledger

@@ -7,11 +7,13 @@
 #ifndef SECTION_DESCRIPTION_H
 #define SECTION_DESCRIPTION_H
 
+#include "ns3/result-table.h"
 #include "ns3/scenario-key.h"
 #include "ns3/scenario-value.h"
 
 #include <functional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace ns3
@@ -53,11 +55,19 @@ struct FaultType
     KeyCondition variant{}; //!< the value of a field that chooses this type; no key: any
 };
 
-/// A result table that a section's part writes. @ingroup iot-ledger
-struct ResultTable
+/// A kind of rows of events.csv that a section's part writes. @ingroup iot-ledger
+struct EventType
 {
-    std::string name;               //!< of its file, without .csv
-    std::vector<std::string> texts; //!< columns that Python reads as text, also 007 or NA
+    /// A column after `detail` that the event fills. Both texts are string literals.
+    struct Field
+    {
+        std::string_view column;
+        std::string_view meaning; //!< has a sentence that begins with "Empty" if it can be so
+    };
+
+    std::string name; //!< sections may share it
+    std::string meaning;
+    std::vector<Field> fields{};
 };
 
 /**
@@ -93,6 +103,8 @@ struct SectionDescription
     std::function<std::vector<NodeRole>(const ScenarioValue& scenario)> findRoles{};
 
     bool canBeCut{false}; //!< its part keeps nothing that nodes of several partitions share
+
+    std::vector<EventType> events{};
 };
 
 /// @return all sections, in the order in which they are read and their parts are made.

@@ -6,6 +6,7 @@
 
 #include "relay.h"
 
+#include "ns3/serve-rows.h"
 #include "ns3/simulator.h"
 
 #include <utility>
@@ -17,16 +18,7 @@ namespace iotledger
 
 Relay::Relay(uint64_t run)
     : m_run(run),
-      m_table({"run",
-               "connection",
-               "protocol",
-               "node",
-               "server",
-               "opened_s",
-               "ended_s",
-               "end",
-               "from_program_bytes",
-               "to_program_bytes"})
+      m_table(MakeCsvTable(GuestRow::Describe()))
 {
 }
 
@@ -209,17 +201,18 @@ Relay::End(uint64_t id, RelayEntry::Kind answer, const std::string& how)
     const auto ended = m_connections.extract(id);
     const auto& own = ended.mapped();
     Answer(answer, id);
-    m_table.Cell(m_run)
-        .Cell(own.number)
-        .Cell(own.port.protocol)
-        .Cell(own.port.node)
-        .Cell(own.port.server);
-    m_table.Cell(own.opened)
-        .Cell(Simulator::Now())
-        .Cell(how)
-        .Cell(own.received)
-        .Cell(own.sent)
-        .EndRow();
+    GuestRow row;
+    row.run = m_run;
+    row.connection = own.number;
+    row.protocol = own.port.protocol;
+    row.node = own.port.node;
+    row.server = own.port.server;
+    row.opened = own.opened;
+    row.ended = Simulator::Now();
+    row.end = how;
+    row.fromProgram = own.received;
+    row.toProgram = own.sent;
+    AddRow(m_table, row);
     if (own.channel)
     {
         own.channel->SetConnectedCallback(nullptr);

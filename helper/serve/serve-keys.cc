@@ -8,6 +8,7 @@
 #include "ns3/scenario-parts.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/section-description.h"
+#include "ns3/serve-rows.h"
 
 #include <string>
 
@@ -73,9 +74,15 @@ DescribeServe()
             "File with what real programs have sent. serve writes it and sets this key; run "
             "replays it.").As(Shape::FILE),
     };
+    section.events = {
+        {"connection-limit", "Real connections beyond a limit were closed."},
+        {"lag-exceeded", "The simulation fell behind the real clock by more than serve.maxLag."},
+        {"memory-limit",
+            "Real connections were aborted, because the program's memory grew too much."},
+    };
     // clang-format on
+    section.tables = {GuestRow::Describe()};
     section.roles = {{"guest", {"guest*"}}};
-    section.tables = {{"guests", {"protocol", "node", "server", "end"}}};
     section.checkParts = [](const ScenarioValue& scenario, const ScenarioParts& parts) {
         if (parts.Has("guestLedger") && !parts.Has("fabric"))
         {
@@ -110,6 +117,31 @@ DescribeGuestLedger()
         return HasPorts(scenario, "serve.fabric");
     };
     return section;
+}
+
+const ResultTable&
+GuestRow::Describe()
+{
+    using Row = GuestRow;
+    // clang-format off
+    static const auto table = DescribeTable("guests", ResultTable::Join::APPEND,
+        "One row per connection of a real program, in a run that was served or replayed.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("connection", &Row::connection, "",
+            "Number of the connection in order of opening, from 1."),
+        Column("protocol", &Row::protocol, "", "Protocol of the port: mqtt or fabric."),
+        Column("node", &Row::node, "", "The simulated node from which the connection starts."),
+        Column("server", &Row::server, "", "The server that it leads to; real for a real broker."),
+        Column("opened_s", &Row::opened, "s", "When the connection was opened."),
+        Column("ended_s", &Row::ended, "s", "When it ended."),
+        Column("end", &Row::end, "",
+            "How it ended: closed (by the program), closed-by-simulation, refused, timed-out, "
+            "crashed (the guest node), broken-off (at a limit) or open (at the end of the run)."),
+        Column("from_program_bytes", &Row::fromProgram, "B", "Sent by the real program."),
+        Column("to_program_bytes", &Row::toProgram, "B", "Sent to the real program."),
+    });
+    // clang-format on
+    return table;
 }
 
 } // namespace iotledger

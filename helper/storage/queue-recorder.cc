@@ -68,7 +68,8 @@ QueueRecorder::WatchCluster()
             {
                 m_events.Add(node,
                              "log-truncated",
-                             Counted(records, "records") + " of " + NamePartition(id));
+                             Counted(records, "records") + " of " + NamePartition(id),
+                             EventFields().Count(records));
             }
         };
         broker->TraceConnectWithoutContext("Truncated",
@@ -100,7 +101,8 @@ QueueRecorder::WatchConsumer(QueueConsumer& consumer, const std::string& node, b
                     m_events.Add(node,
                                  "rebalanced",
                                  Counted(partitions, "partitions") + " in generation " +
-                                     std::to_string(generation));
+                                     std::to_string(generation),
+                                 EventFields().Count(partitions));
                 }
             }));
     if (!isReader)
@@ -131,7 +133,8 @@ QueueRecorder::Finish()
         m_events.Add(m_nodes.front(),
                      "records-lost",
                      std::to_string(lost) + " of " +
-                         Counted(m_acknowledged.size(), "acknowledged records"));
+                         Counted(m_acknowledged.size(), "acknowledged records"),
+                     EventFields().Count(lost));
     }
     if (m_hasReaders)
     {
@@ -142,7 +145,8 @@ QueueRecorder::Finish()
                      "records-read",
                      Counted(m_reads.size(), "records") + "; " + std::to_string(again) +
                          " more than once; the slowest after " +
-                         std::to_string(m_longestWait.GetMilliSeconds()) + " ms");
+                         std::to_string(m_longestWait.GetMilliSeconds()) + " ms",
+                     EventFields().Count(m_reads.size()).Duration(m_longestWait));
     }
 }
 

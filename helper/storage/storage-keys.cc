@@ -6,6 +6,7 @@
 
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-parts.h"
+#include "ns3/storage-rows.h"
 
 #include <string>
 
@@ -87,6 +88,27 @@ DescribeQueue()
         Attribute("storage.queue.sessionTimeout", "QueueConsumer", "SessionTimeout")
             .AtLeast(Seconds(6)), // Kafka 3.9, group.min.session.timeout.ms
     };
+    section.events = {
+        {"fenced", "The queue's controller has not heard from this broker for too long."},
+        {"unfenced", "The fenced broker is back."},
+        {"partition-leader", "The broker was elected leader of a partition."},
+        {"partition-offline",
+            "No in-sync replica of a partition is alive. The node is the controller."},
+        {"log-truncated", "The broker discarded records that the new leader does not have.", {
+            {"count", "Number of records."}}},
+        {"rebalanced",
+            "The consumer was assigned partitions. A device's first assignment is omitted.", {
+            {"count", "Number of partitions."}}},
+        {"records-lost",
+            "At the end of the run: acknowledged records that the leaders lack. Without "
+            "readers, the event appears only if records were lost.", {
+            {"count", "Number of records lost."}}},
+        {"records-read",
+            "At the end of the run: what the readers read. detail also says how many records "
+            "they read more than once.", {
+            {"count", "Number of different records."},
+            {"seconds", "Maximum latency from producer to reader."}}},
+    };
     // clang-format on
     section.roles.front().number += "|-[a-z]+"; // queue-controller
     section.roles.push_back({"reader", {"reader*"}});
@@ -122,9 +144,51 @@ DescribeStreaming()
             "An application reads the tokens of viewers on the ledger and plays their streams.",
             true},
     };
+    section.events = {
+        {"refused", "A streaming server refused a camera or a viewer.", {
+            {"cause", "The reason."}}},
+        {"stream-ended", "The camera's stream ended.", {
+            {"cause", "The reason."}}},
+        {"replay-token",
+            "The application started to play streams with the tokens of other viewers."},
+        {"token-stolen",
+            "The attacker used a token before its viewer did. detail names the stream."},
+    };
     // clang-format on
-    section.tables = {{"streams", {"viewer", "stream", "outcome", "detail"}}};
+    section.tables = {StreamRow::Describe()};
     return section;
+}
+
+const ResultTable&
+StreamRow::Describe()
+{
+    using Row = StreamRow;
+    // clang-format off
+    static const auto table = DescribeTable("streams", ResultTable::Join::APPEND,
+        "One row per viewing of a live stream. A time is empty if the viewing did not reach "
+        "that stage.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("viewer", &Row::viewer, "", "The viewer's node."),
+        Column("stream", &Row::stream, "", "Name of the stream."),
+        Column("start_s", &Row::start, "s", "When the viewer requested the stream."),
+        Column("token_s", &Row::token, "s", "When it received the response with the token."),
+        Column("connected_s", &Row::connected, "s", "When the server accepted the token."),
+        Column("shown_s", &Row::shown, "s",
+            "When the player had buffered enough and showed the first frame."),
+        Column("end_s", &Row::end, "s", "When the viewer left or the viewing failed."),
+        Column("latency_s", &Row::latency, "s", "Time from start_s to shown_s."),
+        Column("behind_s", &Row::behind, "s", "Time from capture to display of the last frame."),
+        Column("stalls", &Row::stalls, "", "How often playback stalled."),
+        Column("stalled_s", &Row::stalled, "s", "Total duration of the stalls."),
+        Column("missed", &Row::missed, "", "Number of frames dropped on the way."),
+        Column("bytes", &Row::bytes, "B", "Size of the frames shown."),
+        Column("outcome", &Row::outcome, "",
+            "ok, denied (the viewer received no token), refused (by the server), cut (the stream "
+            "or the connection ended) or blank (the viewer left before the first frame)."),
+        Column("detail", &Row::detail, "", "The reason for the outcome."),
+    });
+    // clang-format on
+    return table;
 }
 
 } // namespace iotledger

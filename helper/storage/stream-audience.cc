@@ -7,6 +7,7 @@
 #include "stream-audience.h"
 
 #include "ns3/simulator.h"
+#include "ns3/storage-rows.h"
 #include "ns3/stream-url.h"
 #include "ns3/trace-handlers.h"
 
@@ -63,43 +64,27 @@ StreamAudience::Finish()
 CsvTable
 StreamAudience::MakeTable(uint64_t run) const
 {
-    CsvTable table({"run",
-                    "viewer",
-                    "stream",
-                    "start_s",
-                    "token_s",
-                    "connected_s",
-                    "shown_s",
-                    "end_s",
-                    "latency_s",
-                    "behind_s",
-                    "stalls",
-                    "stalled_s",
-                    "missed",
-                    "bytes",
-                    "outcome",
-                    "detail"});
+    auto table = MakeCsvTable(StreamRow::Describe());
     for (const auto& viewing : m_viewings)
     {
-        table.Cell(run).Cell(viewing.viewer).Cell(viewing.stream);
-        const bool isShown = !viewing.shown.IsStrictlyNegative();
-        for (const Time& time : {viewing.asked,
-                                 viewing.answered,
-                                 viewing.accepted,
-                                 viewing.shown,
-                                 viewing.ended,
-                                 isShown ? viewing.shown - viewing.asked : viewing.shown,
-                                 viewing.behind})
-        {
-            time.IsStrictlyNegative() ? table.Cell("") : table.Cell(time);
-        }
-        table.Cell(viewing.stalls)
-            .Cell(viewing.stalled)
-            .Cell(viewing.missed)
-            .Cell(viewing.bytes)
-            .Cell(viewing.outcome)
-            .Cell(viewing.detail)
-            .EndRow();
+        StreamRow row;
+        row.run = run;
+        row.viewer = viewing.viewer;
+        row.stream = viewing.stream;
+        row.start = viewing.asked;
+        row.token = TimeCell::IfReached(viewing.answered);
+        row.connected = TimeCell::IfReached(viewing.accepted);
+        row.shown = TimeCell::IfReached(viewing.shown);
+        row.end = TimeCell::IfReached(viewing.ended);
+        row.latency = TimeCell::Between(viewing.asked, viewing.shown);
+        row.behind = TimeCell::IfReached(viewing.behind);
+        row.stalls = viewing.stalls;
+        row.stalled = viewing.stalled;
+        row.missed = viewing.missed;
+        row.bytes = viewing.bytes;
+        row.outcome = viewing.outcome;
+        row.detail = viewing.detail;
+        AddRow(table, row);
     }
     return table;
 }

@@ -56,12 +56,14 @@ StreamPart::Install(int64_t stream)
     UintegerValue port;
     server->GetAttribute("Port", port);
     m_address = m_nodes.GetAddress(m_provider, static_cast<uint16_t>(port.Get()));
-    server->TraceConnectWithoutContext(
-        "Refused",
-        MakeSink<const std::string&, const std::string&>(
-            [this](const std::string& name, const std::string& why) {
-                m_network.events.Add(m_provider, "refused", name + ": " + why);
-            }));
+    server->TraceConnectWithoutContext("Refused",
+                                       MakeSink<const std::string&, const std::string&>(
+                                           [this](const std::string& name, const std::string& why) {
+                                               m_network.events.Add(m_provider,
+                                                                    "refused",
+                                                                    name + ": " + why,
+                                                                    EventFields().Cause(why));
+                                           }));
     m_access = std::make_unique<StreamAccess>(server, environment, m_address);
     auto camera = m_cameras.begin();
     for (const auto& group : m_network.scenario.Get<StreamingSettings>().cameras)
@@ -141,7 +143,7 @@ StreamPart::InstallCamera(const std::string& name, const NodeGroup& group, int64
     camera->TraceConnectWithoutContext(
         "Ended",
         MakeSink<const std::string&>([this, name](const std::string& why) {
-            m_network.events.Add(name, "stream-ended", why);
+            m_network.events.Add(name, "stream-ended", why, EventFields().Cause(why));
         }));
     m_access->AddCamera(name, environment.signer->GetIdentity());
     m_network.resources->Watch(m_nodes.Describe(name, "camera", false));

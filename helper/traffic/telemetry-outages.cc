@@ -7,6 +7,7 @@
 #include "telemetry-outages.h"
 
 #include <algorithm>
+#include <cmath>
 #include <iomanip>
 #include <map>
 #include <sstream>
@@ -26,6 +27,15 @@ InSeconds(const Time& time)
     std::ostringstream text;
     text << std::fixed << std::setprecision(3) << time.GetSeconds() << " s";
     return text.str();
+}
+
+/// @return the milliseconds that InSeconds prints, so that an event's field agrees with its text.
+Time
+RoundAsPrinted(const Time& time)
+{
+    double seconds = 0;
+    std::istringstream(InSeconds(time)) >> seconds;
+    return MilliSeconds(std::llround(seconds * 1e3));
 }
 
 } // namespace
@@ -88,7 +98,12 @@ TelemetryOutages::Record(const NodeOutages& outages, EventLog& events) const
             detail += " after the outage from " + InSeconds(begin);
             detail += end == Time::Max() ? " on" : " to " + InSeconds(end);
             detail += places.size() > 1 ? " of " + std::to_string(places.size()) + " nodes" : "";
-            events.Add(m_places[places.front()].name, "telemetry-heard", detail);
+            EventFields fields;
+            if (*heard != Time::Max())
+            {
+                fields.Duration(RoundAsPrinted(*heard - end));
+            }
+            events.Add(m_places[places.front()].name, "telemetry-heard", detail, fields);
         }
     }
 }
@@ -114,7 +129,8 @@ TelemetryOutages::RecordLosses(EventLog& events) const
     {
         events.Add(receivers[what.first].name,
                    "telemetry-lost",
-                   std::to_string(count) + " " + std::string(what.second));
+                   std::to_string(count) + " " + std::string(what.second),
+                   EventFields().Count(count).Cause(std::string(what.second)));
     }
 }
 

@@ -11,6 +11,7 @@
 #include "ns3/mqtt-topic-levels.h"
 #include "ns3/simulator.h"
 #include "ns3/trace-handlers.h"
+#include "ns3/traffic-rows.h"
 
 #include <algorithm>
 #include <tuple>
@@ -19,19 +20,6 @@ namespace ns3
 {
 namespace iotledger
 {
-
-namespace
-{
-
-/// Adds the time between two moments, or an empty cell if one of them has not come.
-void
-AddPart(CsvTable& table, const Time& begin, const Time& end)
-{
-    begin.IsStrictlyNegative() || end.IsStrictlyNegative() ? table.Cell("")
-                                                           : table.Cell(end - begin);
-}
-
-} // namespace
 
 TelemetryRecorder::TelemetryRecorder(uint64_t run)
     : m_run(run)
@@ -410,20 +398,7 @@ TelemetryRecorder::GetReceivers() const
 CsvTable
 TelemetryRecorder::MakeTable() const
 {
-    CsvTable table({"run",
-                    "publisher",
-                    "receiver",
-                    "topic",
-                    "qos",
-                    "bytes",
-                    "sent_s",
-                    "received_s",
-                    "latency_s",
-                    "outcome",
-                    "to_broker_s",
-                    "in_broker_s",
-                    "to_subscriber_s",
-                    "cause"});
+    auto table = MakeCsvTable(TelemetryRow::Describe());
     for (uint32_t publisher = 0; publisher < m_senders.size(); ++publisher)
     {
         const Sender& sender = m_senders[publisher];
@@ -434,24 +409,30 @@ TelemetryRecorder::MakeTable() const
             for (const std::size_t number : sender.receivers)
             {
                 const auto& receiver = m_receivers[number];
-                table.Cell(m_run).Cell(sender.name).Cell(receiver.name).Cell(sender.topic);
-                table.Cell(std::min(sender.qos, receiver.qos)).Cell(sender.payload).Cell(sent);
-                std::string_view cause;
+                TelemetryRow row;
+                row.run = m_run;
+                row.publisher = sender.name;
+                row.receiver = receiver.name;
+                row.topic = sender.topic;
+                row.qos = std::min(sender.qos, receiver.qos);
+                row.bytes = sender.payload;
+                row.sent = sent;
                 if (received->IsNegative())
                 {
                     const MessageFate fate = GetFate(publisher, received - sender.received.begin());
-                    table.Cell("").Cell("").Cell(fate.GetOutcomeName());
-                    cause = fate.GetCauseName();
+                    row.outcome = fate.GetOutcomeName();
+                    row.cause = fate.GetCauseName();
                 }
                 else
                 {
-                    table.Cell(*received).Cell(*received - sent).Cell("ok");
+                    row.received = *received;
+                    row.latency = TimeCell::Between(sent, *received);
+                    row.outcome = "ok";
                 }
-                AddPart(table, sent, passage->arrived);
-                AddPart(table, passage->arrived, passage->left);
-                AddPart(table, passage->left, *received);
-                table.Cell(cause);
-                table.EndRow();
+                row.toBroker = TimeCell::Between(sent, passage->arrived);
+                row.inBroker = TimeCell::Between(passage->arrived, passage->left);
+                row.toSubscriber = TimeCell::Between(passage->left, *received);
+                AddRow(table, row);
                 ++received;
                 ++passage;
             }

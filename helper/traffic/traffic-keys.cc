@@ -6,6 +6,7 @@
 
 #include "ns3/node-group.h"
 #include "ns3/section-description.h"
+#include "ns3/traffic-rows.h"
 
 namespace ns3
 {
@@ -47,7 +48,21 @@ DescribeTraffic()
         Attribute("traffic.publishers[].payload", "TelemetryPublisher", "Payload").InBytes(),
         Attribute("traffic.publishers[].qos", "TelemetryPublisher", "Qos"),
     };
+    section.events = {
+        {"telemetry-lost",
+            "At the end of a run with outages: the messages that this subscriber lost for one "
+            "cause.", {
+            {"count", "Number of messages."},
+            {"cause", "The cause, as in balance.csv."}}},
+        {"telemetry-heard",
+            "At the end of the run, for each outage: when all affected publishers were heard "
+            "again. The node is the first one that had the outage.", {
+            {"seconds",
+                "Time from the end of the outage, rounded to milliseconds. Empty if they were "
+                "never all heard again."}}},
+    };
     // clang-format on
+    section.tables = {TelemetryRow::Describe()};
     const auto arrivals = ListArrivalKeys("traffic.publishers", "messages");
     section.keys.insert(section.keys.end(), arrivals.begin(), arrivals.end());
     // clang-format off
@@ -56,10 +71,48 @@ DescribeTraffic()
         {"subscriber", {"subscriber*"}},
     };
     // clang-format on
-    section.tables = {{"telemetry", {"publisher", "receiver", "topic", "outcome", "cause"}}};
     section.brings = {"mqtt"};
     section.related = {"traffic"};
     return section;
+}
+
+const ResultTable&
+TelemetryRow::Describe()
+{
+    using Row = TelemetryRow;
+    // clang-format off
+    static const auto table = DescribeTable("telemetry", ResultTable::Join::APPEND,
+        "One row per message of the section traffic and subscriber of its topic. The three "
+        "stages add up to the latency, and a stage is empty if the message did not complete it.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("publisher", &Row::publisher, "", "The node that published the message."),
+        Column("receiver", &Row::receiver, "",
+            "The subscriber, or the filter of a shared subscription."),
+        Column("topic", &Row::topic, "", "Topic of the message."),
+        Column("qos", &Row::qos, "",
+            "The lower of the publisher's and the subscriber's quality of service."),
+        Column("bytes", &Row::bytes, "B", "Size of the payload."),
+        Column("sent_s", &Row::sent, "s", "When the message was published."),
+        Column("received_s", &Row::received, "s",
+            "When it first arrived. Empty unless the outcome is ok."),
+        Column("latency_s", &Row::latency, "s",
+            "Time from sent_s to received_s. Empty unless the outcome is ok."),
+        Column("outcome", &Row::outcome, "", "ok, lost or in-flight (at the end of the run)."),
+        Column("to_broker_s", &Row::toBroker, "s",
+            "Stage until the last byte first reaches the publisher's broker. Includes the "
+            "publisher's waits for a connection, for a free slot in its in-flight window, and "
+            "for TCP retransmissions."),
+        Column("in_broker_s", &Row::inBroker, "s",
+            "Stage until a broker last passes the message to the subscriber's connection. "
+            "Includes forwarding over bridges, time in the subscriber's queue, and waits for the "
+            "broker's CPU, for an offline subscriber and for the PUBREL of QoS 2."),
+        Column("to_subscriber_s", &Row::toSubscriber, "s",
+            "Stage until the subscriber's application receives the message. At QoS 2, includes "
+            "the round trip until the broker's PUBREL arrives."),
+        Column("cause", &Row::cause, "", "Why the message has not arrived, as in balance.csv."),
+    });
+    // clang-format on
+    return table;
 }
 
 } // namespace iotledger

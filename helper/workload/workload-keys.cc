@@ -4,6 +4,7 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "ns3/caliper-row.h"
 #include "ns3/section-description.h"
 
 namespace ns3
@@ -120,7 +121,7 @@ DescribeWorkload()
             "true: a peer evaluates the call. false: the transaction is ordered and committed."),
     };
     // clang-format on
-    section.tables = {{"caliper", {"Name"}}};
+    section.tables = {CaliperRow::Describe()};
     section.isAskedFor = [](const ScenarioValue&) { return false; }; // a ledger brings it
     section.related = {"workload"};
     return section;

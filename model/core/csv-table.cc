@@ -35,7 +35,7 @@ AppendNumber(std::string& out, T value)
 {
     std::array<char, 32> digits; // the longest is a double: -1.7976931348623157e+308
     const auto end = std::to_chars(digits.data(), digits.data() + digits.size(), value).ptr;
-    out.append(digits.data(), end);
+    out.append(digits.data(), end - digits.data());
 }
 
 /// Appends @p text, quoted if it holds what would end a field (RFC 4180, section 2, rules 5 to 7).
@@ -123,18 +123,24 @@ CsvTable::Cell(double value)
 CsvTable&
 CsvTable::Cell(Time value)
 {
-    std::string& out = StartCell();
     const int64_t signedNs = value.GetNanoSeconds();
     const uint64_t ns = signedNs < 0 ? -static_cast<uint64_t>(signedNs) : signedNs;
-    out.append(signedNs < 0 ? 1 : 0, '-');
-    AppendNumber(out, ns / NANOSECONDS);
+    std::array<char, 32> text; // the longest is -9223372036.854775808
+    text[0] = '-';
+    char* end = text.data() + (signedNs < 0 ? 1 : 0);
+    end = std::to_chars(end, end + 16, ns / NANOSECONDS).ptr;
     if (const uint64_t fraction = ns % NANOSECONDS; fraction > 0)
     {
-        const std::size_t point = out.size();
-        AppendNumber(out, NANOSECONDS + fraction); // the 1 in front keeps the fraction's zeros
-        out[point] = '.';
-        out.erase(out.find_last_not_of('0') + 1);
+        char* const point = end;
+        // The 1 in front keeps the fraction's leading zeros.
+        end = std::to_chars(point, point + 10, static_cast<uint32_t>(NANOSECONDS + fraction)).ptr;
+        *point = '.';
+        while (end[-1] == '0')
+        {
+            --end;
+        }
     }
+    StartCell().append(text.data(), end - text.data());
     return *this;
 }
 

@@ -12,12 +12,44 @@
 #include <cstdint>
 #include <functional>
 #include <list>
+#include <optional>
 #include <string>
 
 namespace ns3
 {
 namespace iotledger
 {
+
+/**
+ * @ingroup iot-ledger
+ * @brief What an event says to programs: the columns of events.csv that follow `detail`.
+ *
+ *     events.Add(node, "messages-lost", text, EventFields().Channel(channel).Count(3));
+ *
+ * A field that is not set gives an empty cell. The section's EventType says what each one means.
+ */
+class EventFields
+{
+  public:
+    EventFields& Peer(std::string peer);       //!< the other end of a connection
+    EventFields& Channel(std::string channel); //!< of a ledger
+    EventFields& Round(std::string round);     //!< label of a workload's round
+    EventFields& Count(uint64_t count);
+    EventFields& Duration(Time duration);  //!< for the column `seconds`
+    EventFields& Code(std::string code);   //!< of a transaction
+    EventFields& Cause(std::string cause); //!< a reason or an error message
+
+  private:
+    friend class EventLog;
+
+    std::string m_peer;
+    std::string m_channel;
+    std::string m_round;
+    std::optional<uint64_t> m_count;
+    std::optional<Time> m_duration;
+    std::string m_code;
+    std::string m_cause;
+};
 
 /**
  * @ingroup iot-ledger
@@ -31,6 +63,13 @@ class EventLog
 
     /// Adds an event that happens now. Control characters in @p detail become spaces.
     void Add(const std::string& node, const std::string& event, const std::string& detail);
+
+    /// Same, with fields. A peer, channel or cause that a spreadsheet might take for a formula is
+    /// written after the word client, channel or reason.
+    void Add(const std::string& node,
+             const std::string& event,
+             const std::string& detail,
+             const EventFields& fields);
 
     using Listener = std::function<
         void(const std::string& node, const std::string& event, const std::string& detail)>;

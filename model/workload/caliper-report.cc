@@ -6,6 +6,8 @@
 
 #include "caliper-report.h"
 
+#include "ns3/caliper-row.h"
+
 #include <algorithm>
 #include <iomanip>
 #include <iterator>
@@ -19,16 +21,6 @@ namespace iotledger
 
 namespace
 {
-
-const std::vector<std::string> COLUMNS = {"Name",
-                                          "Succ",
-                                          "Fail",
-                                          "Asked Rate (TPS)",
-                                          "Send Rate (TPS)",
-                                          "Max Latency (s)",
-                                          "Min Latency (s)",
-                                          "Avg Latency (s)",
-                                          "Throughput (TPS)"};
 
 /// @return how many transactions ended in @p duration [1/s]; none if it is no time at all.
 std::optional<double>
@@ -115,41 +107,47 @@ CaliperReport::GetRows() const
 CsvTable
 CaliperReport::MakeTable()
 {
-    std::vector<std::string> columns = {"run"};
-    columns.insert(columns.end(), COLUMNS.begin(), COLUMNS.end());
-    return CsvTable(columns);
+    return MakeCsvTable(CaliperRow::Describe());
 }
 
 void
 CaliperReport::AddTo(CsvTable& table, const std::string& run) const
 {
-    const auto add = [&](const std::optional<double>& value) {
-        value ? table.Cell(*value) : table.Cell(std::string_view());
-    };
-    for (const Row& row : m_rows)
+    for (const Row& round : m_rows)
     {
-        const auto& successful = row.statistics.GetSuccessful();
-        const auto addLatency = [&](Time value) {
-            successful.count > 0 ? table.Cell(value) : table.Cell(std::string_view());
-        };
-        table.Cell(run).Cell(row.name).Cell(successful.count);
-        table.Cell(row.statistics.GetFailed().count);
-        add(row.askedRate);
-        add(row.GetSendRate());
-        addLatency(successful.maxLatency);
-        addLatency(successful.minLatency);
-        add(row.GetMeanLatency());
-        add(row.GetThroughput());
-        table.EndRow();
+        const auto& successful = round.statistics.GetSuccessful();
+        CaliperRow row;
+        row.run = run;
+        row.name = round.name;
+        row.succeeded = successful.count;
+        row.failed = round.statistics.GetFailed().count;
+        row.askedRate = round.askedRate;
+        row.sendRate = round.GetSendRate();
+        if (successful.count > 0)
+        {
+            row.maxLatency = successful.maxLatency;
+            row.minLatency = successful.minLatency;
+        }
+        row.meanLatency = round.GetMeanLatency();
+        row.throughput = round.GetThroughput();
+        AddRow(table, row);
     }
 }
 
 std::string
 CaliperReport::ToText() const
 {
-    std::vector<std::vector<std::string>> lines = {COLUMNS};
+    std::vector<std::vector<std::string>> lines(1);
+    for (const auto& column : CaliperRow::Describe().columns)
+    {
+        if (column.name != "run")
+        {
+            lines.front().emplace_back(column.name);
+        }
+    }
     std::transform(m_rows.begin(), m_rows.end(), std::back_inserter(lines), FormatRow);
-    std::vector<std::size_t> widths(COLUMNS.size(), 0);
+    lines.front().resize(FormatRow({}).size()); // later columns are only in the file
+    std::vector<std::size_t> widths(lines.front().size(), 0);
     for (const auto& line : lines)
     {
         for (std::size_t i = 0; i < line.size(); ++i)

@@ -52,6 +52,7 @@ def test_the_table_of_parameters_is_that_of_the_program():
     parameters = load("parameters")
 
     assert parameters.TABLE.read_text(encoding="utf-8") == parameters.table()
+    assert parameters.RESULTS.read_text(encoding="utf-8") == parameters.results()
     assert parameters.MODULE.read_text(encoding="utf-8") == parameters.module()
 
 

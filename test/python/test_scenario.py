@@ -165,7 +165,8 @@ def test_run_gives_frames_whose_parts_add_up(tmp_path):
     assert result.manifest["eventsExecuted"] > 0
     assert "raspberry-pi-4" in json.dumps(result.manifest["profileDigests"])
     assert len(result.resources) > 0
-    assert list(result.events.columns) == ["run", "time_s", "node", "event", "detail"]
+    assert list(result.events.columns) == ["run", "time_s", "node", "event", "detail", "peer", "channel", "round", "count",
+                                           "seconds", "code", "cause"]
 
 
 def test_same_seed_and_run_give_the_same_files(tmp_path):

@@ -1,7 +1,13 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What the sections of scenarios say of their faults, tables and files. doc/parameters.py writes this file."""
+"""What the sections of scenarios say of their faults, tables, events and files. doc/parameters.py writes this file."""
+
+from __future__ import annotations
+
+TYPE_CHECKING = False  # importing typing takes time
+if TYPE_CHECKING:
+    from typing import Any
 
 FAULTS = (  # types of faults
     "add-consenter", "alter-data", "compromise", "crash", "expire", "flood", "forge-endorsement", "link-down",
@@ -13,11 +19,11 @@ ATTACKS = (  # those that are attacks
     "sybil",
 )
 
-TEXTS = (  # columns with what people name or say
-    "Name", "application", "cause", "channel", "client", "detail", "end", "event", "exchange", "from", "group", "host",
-    "key", "kind", "message", "node", "operation", "outcome", "protocol", "provider", "publisher", "queue", "range_end",
-    "reason", "receiver", "role", "round", "server", "service", "source", "stream", "subscriber", "target", "to",
-    "topic", "viewer",
+TEXTS = (  # columns that are text in every table that has them
+    "Name", "application", "cause", "changed_in", "channel", "client", "detail", "end", "event", "exchange", "from",
+    "group", "host", "key", "kind", "message", "node", "operation", "outcome", "peer", "protocol", "provider",
+    "publisher", "queue", "range_end", "reason", "receiver", "role", "round", "server", "service", "source", "stream",
+    "subscriber", "target", "to", "topic", "viewer",
 )
 
 PROFILE_KEYS = (  # keys that name a profile
@@ -34,3 +40,969 @@ CODE_KEYS = (  # keys that may name a plug-in
     "keyVerification.verification.underlying", "platform.applications[].arrivals", "platform.providers[].handler",
     "traffic.publishers[].arrivals",
 )
+
+# What a row is, how partitions join the table, and each column's type, unit and meaning.
+TABLES: dict[str, dict[str, Any]] = {
+    "balance": {
+        "row": (
+            "One row per group of publishers, subscriber, outcome, cause and node. The table accounts for every "
+            "MQTT message of the run, once for each of its subscribers."),
+        "join": "add-counts",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "group": ("text", "", "Group of the publishers, such as publisher or sensor."),
+            "subscriber": (
+                "text", "",
+                "Client identifier of the subscriber, or the filter of a shared subscription. Empty if there is "
+                "no subscriber."),
+            "outcome": ("text", "", "ok, lost, in-flight (at the end of the run) or no-subscriber."),
+            "cause": (
+                "text", "",
+                "Why the messages were lost, or what blocks them if they are in flight. Otherwise empty."),
+            "node": ("text", "", "The client on whose connection they were lost or are blocked. Otherwise empty."),
+            "count": ("integer", "", "Number of messages."),
+        },
+    },
+    "blocks": {
+        "row": (
+            "One row per block, in order of channel and number. A time is empty if the block did not reach that "
+            "stage."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "channel": ("text", "", "Channel of the block."),
+            "number": ("integer", "", "Block number; block 0 is the channel configuration."),
+            "reason": ("text", "", "Why the block was cut: count, bytes, timeout, oversize or config."),
+            "transactions": (
+                "integer", "",
+                "Number of transactions, including invalid ones and those of real programs."),
+            "bytes": ("integer", "B", "Size of the block at a peer."),
+            "cut_s": ("real", "s", "When the leader cut it."),
+            "agreed_s": ("real", "s", "When the first orderer knew that consensus was reached."),
+            "first_commit_s": ("real", "s", "When the first peer had committed it."),
+            "last_commit_s": ("real", "s", "When the last peer had committed it."),
+        },
+    },
+    "caliper": {
+        "row": (
+            "One row per round of the workload, except those with report: false, with the columns of a Caliper "
+            "report. All attempts at a transaction count as one. A value that is not defined is empty."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "Name": ("text", "", "Label of the round."),
+            "Succ": ("integer", "", "Number of successful transactions."),
+            "Fail": ("integer", "", "Number of failed transactions."),
+            "Asked Rate (TPS)": (
+                "real", "1/s",
+                "Target rate of the controller; not a column of Caliper. Empty for replay-rate and for "
+                "controllers that react to responses (fixed-load, maximum-rate, closed-loop)."),
+            "Send Rate (TPS)": ("real", "1/s", "(Succ + Fail) / (last create time - first create time)."),
+            "Max Latency (s)": ("real", "s", "Maximum of finish time - create time, over successful transactions."),
+            "Min Latency (s)": ("real", "s", "Minimum of finish time - create time, over successful transactions."),
+            "Avg Latency (s)": ("real", "s", "Mean of finish time - create time, over successful transactions."),
+            "Throughput (TPS)": ("real", "1/s", "(Succ + Fail) / (last finish time - first create time)."),
+        },
+    },
+    "conflicts": {
+        "row": "One row per attempt at a transaction whose client was notified of a read conflict.",
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "time_s": ("real", "s", "When the client was notified."),
+            "round": ("text", "", "Round of the transaction, as in transactions.csv."),
+            "id": ("integer", "", "Index of the transaction, as in transactions.csv."),
+            "attempt": ("integer", "", "Number of the attempt, from 1."),
+            "client": ("text", "", "The sender."),
+            "operation": ("text", "", "The operation that it calls."),
+            "channel": ("text", "", "Channel of the transaction."),
+            "block": ("integer", "", "Number of the block that has the attempt."),
+            "code": ("text", "", "MVCC_READ_CONFLICT for a key, PHANTOM_READ_CONFLICT for a range."),
+            "key": (
+                "text", "",
+                "The key that was read, or the start of the range. A backslash and unprintable bytes are written "
+                "as \\xNN; \\x01 precedes all keys."),
+            "range_end": (
+                "text", "",
+                "End of the range, or the last key fetched if the chaincode stopped reading early. Empty for a "
+                "key and for an unbounded range."),
+            "changed_in": (
+                "text", "",
+                "same-block if the read was still valid at the start of the block, otherwise earlier-block."),
+        },
+    },
+    "deliveries": {
+        "row": "One row per message and subscriber, if the publisher or the subscriber is a programmed device.",
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "publisher": ("text", "", "Client identifier of the publisher."),
+            "group": ("text", "", "Group of the publisher."),
+            "subscriber": ("text", "", "Client identifier of the subscriber, or the filter of a shared subscription."),
+            "topic": ("text", "", "Topic of the message."),
+            "sent_s": ("real", "s", "When publish was called."),
+            "latency_s": (
+                "real", "s",
+                "Time from sent_s until the subscriber's client received the message. Empty unless the outcome is"
+                " ok."),
+            "outcome": ("text", "", "As in balance.csv."),
+            "cause": ("text", "", "As in balance.csv."),
+        },
+    },
+    "devices": {
+        "row": (
+            "One row per call of node.record. These columns are followed by one for each keyword that programs "
+            "record. Omitted keywords leave empty cells, and booleans are 0 or 1. Such a column is text if any of"
+            " its cells is not in the simulator's number format, such as open, NA, 007 or 1.50."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "time_s": ("real", "s", "When node.record was called."),
+            "node": ("text", "", "The device."),
+            "group": ("text", "", "Group of the device."),
+        },
+    },
+    "events": {
+        "row": (
+            "One row per fault, attack, detection, lost connection, election, abandoned wait or line that a "
+            "device logged. The columns after detail are the event's fields, and are empty if the event has no "
+            "such field."),
+        "join": "by-time",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "time_s": (
+                "real", "s",
+                "When the event happened. Events that count something are written at the end of the round or run."),
+            "node": ("text", "", "Node at which it happened, or run for the run as a whole."),
+            "event": ("text", "", "Name of the event."),
+            "detail": (
+                "text", "",
+                "Description for people, whose wording may change. Control characters are replaced by spaces, "
+                "here and in the fields."),
+            "peer": (
+                "text", "",
+                "The other end of a connection. An identifier that a spreadsheet might interpret as a formula "
+                "follows the word client."),
+            "channel": (
+                "text", "",
+                "Channel of the ledger. A name that a spreadsheet might interpret as a formula follows the word "
+                "channel."),
+            "round": ("text", "", "Label of the round, as in transactions.csv."),
+            "count": ("integer", "", "What the event counts."),
+            "seconds": ("real", "s", "Duration that the event reports."),
+            "code": ("text", "", "Validation code or gRPC status of a transaction."),
+            "cause": (
+                "text", "",
+                "Reason or error message. A text that a spreadsheet might interpret as a formula follows the word"
+                " reason."),
+        },
+    },
+    "guests": {
+        "row": "One row per connection of a real program, in a run that was served or replayed.",
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "connection": ("integer", "", "Number of the connection in order of opening, from 1."),
+            "protocol": ("text", "", "Protocol of the port: mqtt or fabric."),
+            "node": ("text", "", "The simulated node from which the connection starts."),
+            "server": ("text", "", "The server that it leads to; real for a real broker."),
+            "opened_s": ("real", "s", "When the connection was opened."),
+            "ended_s": ("real", "s", "When it ended."),
+            "end": (
+                "text", "",
+                "How it ended: closed (by the program), closed-by-simulation, refused, timed-out, crashed (the "
+                "guest node), broken-off (at a limit) or open (at the end of the run)."),
+            "from_program_bytes": ("integer", "B", "Sent by the real program."),
+            "to_program_bytes": ("integer", "B", "Sent to the real program."),
+        },
+    },
+    "handshakes": {
+        "row": (
+            "With results.handshakes, one row per TLS handshake that an MQTT broker completed. A client whose "
+            "attempts were still failing when the run ended has a final row of the kind failed."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "node": ("text", "", "The broker. Empty if the kind is failed."),
+            "client": ("text", "", "The client's node."),
+            "kind": ("text", "", "full, resumed or failed."),
+            "start_s": ("real", "s", "When the client started its last attempt to connect."),
+            "latency_s": (
+                "real", "s",
+                "Time from start_s until the broker accepted the client, including TCP's handshake. Empty if the "
+                "kind is failed."),
+            "rx_bytes": (
+                "integer", "B",
+                "TLS records that the broker received, including session tickets. Empty if the kind is failed."),
+            "tx_bytes": (
+                "integer", "B",
+                "TLS records that the broker sent, including session tickets. Empty if the kind is failed."),
+            "attempts": ("integer", "", "The client's connection attempts since its previous row."),
+        },
+    },
+    "load": {
+        "row": "One row per sample of one kind of resource, across the nodes of one role. Idle resources have no row.",
+        "join": "busiest",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "begin_s": ("real", "s", "Start of the sample."),
+            "time_s": ("real", "s", "End of the sample."),
+            "kind": (
+                "text", "",
+                "The resource: cpu (all cores of a host, averaged), thread (a program's busiest thread on a "
+                "multicore host), disk, sending or receiving (the directions of a node's link), trunk (one "
+                "direction of a link between switches), inbox (packets that a broker has not read yet) or outbox "
+                "(QoS 1 and 2 messages queued at a broker because a connected client's in-flight window is full)."),
+            "role": ("text", "", "Role of the nodes."),
+            "node": ("text", "", "The busiest node during the sample. Empty if none was busy."),
+            "busy": ("real", "", "Utilization of that node's resource, from 0 to 1."),
+            "queue": ("text", "", "The node with the longest queueing delay at time_s. Empty if nothing waited."),
+            "wait_s": (
+                "real", "s",
+                "That delay. For a core, disk or link, it is the work ahead of a new arrival, which may extend "
+                "beyond the end of the run. For an inbox or outbox, it is the age of the oldest message."),
+        },
+    },
+    "messages": {
+        "row": (
+            "With --messages, one row per MQTT PUBLISH that carries an MTP or SSCP message from a device to the "
+            "broker, or from the broker to a device, in the order in which the receivers read them."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "sent_s": ("real", "s", "When the message was written to the connection."),
+            "received_s": ("real", "s", "When it had arrived completely."),
+            "from": ("text", "", "The sender."),
+            "to": ("text", "", "The receiver."),
+            "topic": ("text", "", "MQTT topic."),
+            "message": (
+                "text", "",
+                "Type of the message, such as register, keys or verify. Those of SSCP begin with topic-."),
+            "exchange": (
+                "text", "",
+                "Identifies a verification together with the data sent after it: device1#2 is the second exchange"
+                " of device 1."),
+            "detail": ("text", "", "Whose key, which topic or which answer the message carries."),
+            "bytes": ("integer", "B", "Size of the MQTT packet."),
+        },
+    },
+    "operations": {
+        "row": (
+            "One row per key verification operation, and per result of an attack from a separate attacker node. "
+            "The five stages add up to the latency exactly: they are measured hop by hop along the path that "
+            "finished last."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "protocol": ("text", "", "mtp or sscp."),
+            "operation": (
+                "text", "",
+                "register, pubcheck, datasend, topic-register, topic-subscribe, topic-send, or the type of an "
+                "attack."),
+            "id": ("integer", "", "Number of the operation in order of start, from 1."),
+            "source": ("text", "", "The device that started the operation, or the attacker."),
+            "target": ("text", "", "The device or topic that it concerns, all, or the victim of the attack."),
+            "devices": (
+                "integer", "",
+                "Number of devices that take part, including the source. For topic-register, the recipients of "
+                "the broadcast."),
+            "start_s": ("real", "s", "When the operation started."),
+            "end_s": ("real", "s", "When it ended."),
+            "latency_s": ("real", "s", "Time from start_s to end_s; 0 for an attack."),
+            "outcome": ("text", "", "ok, mismatch, timeout or undeliverable. For an attack, accepted or refused."),
+            "keygen_s": ("real", "s", "Stage: generating the key pair, in SSCP also at the broker."),
+            "crypto_s": ("real", "s", "Stage: encrypting and decrypting, in SSCP also at the broker."),
+            "network_s": (
+                "real", "s",
+                "Stage: messages in transit, including waits in connections and for an answer that never arrives."),
+            "broker_s": ("real", "s", "Stage: the broker's queue and processing."),
+            "device_s": ("real", "s", "Stage: the devices' queues and the rest of their processing."),
+            "replies": ("integer", "", "Number of answers to a verification."),
+            "mismatches": (
+                "integer", "",
+                "Number of answers that reported a different key, plus one if the sender's verification strategy "
+                "found a difference itself."),
+            "bytes": (
+                "integer", "B",
+                "The operation's MQTT packets to and from the broker; with TLS, its TLS records. An announcement "
+                "of several keys counts with the first of them."),
+        },
+    },
+    "publishes": {
+        "row": "One row per message that a programmed device published.",
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "node": ("text", "", "The device."),
+            "group": ("text", "", "Group of the device."),
+            "topic": ("text", "", "Topic of the message."),
+            "qos": ("integer", "", "Quality of service: 0, 1 or 2."),
+            "bytes": ("integer", "B", "Size of the payload."),
+            "start_s": ("real", "s", "When publish was called."),
+            "latency_s": (
+                "real", "s",
+                "Time until the broker's acknowledgement or, with QoS 0, until the connection accepted the "
+                "message. Empty unless the outcome is ok."),
+            "outcome": ("text", "", "ok, refused, lost or unfinished (still in flight at the end of the run)."),
+        },
+    },
+    "requests": {
+        "row": (
+            "One row per service request, in order of completion, with the time of each stage. A time is empty if"
+            " the request did not reach that stage. Without an MQTT gateway, the gateway's stages take no time. A"
+            " retry at another device has its own row."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "id": ("text", "", "UUID of the request."),
+            "application": (
+                "text", "",
+                "The requester: an application, a gateway, or a device that requests another service."),
+            "provider": ("text", "", "The device that was asked. Empty if there was none."),
+            "service": ("text", "", "Name of the service. Empty if no device was asked."),
+            "attempt": ("integer", "", "Number of the attempt, from 1."),
+            "start_s": ("real", "s", "When the application started the request."),
+            "broker_s": ("real", "s", "When the MQTT broker received the application's call."),
+            "gateway_s": ("real", "s", "When the gateway received the call."),
+            "forwarded_s": ("real", "s", "When the gateway's batch was full or timed out."),
+            "queried_s": (
+                "real", "s",
+                "When the registry had confirmed to the application, or its gateway, that the service exists."),
+            "stored_s": ("real", "s", "When the off-chain data, if any, was stored, and the request referred to it."),
+            "requested_s": ("real", "s", "When the request was endorsed, and submitted for ordering."),
+            "request_ordered_s": ("real", "s", "When the orderers had agreed on the request's block."),
+            "request_committed_s": ("real", "s", "When the first peer had committed that block."),
+            "request_notified_s": ("real", "s", "When the device received the event."),
+            "request_fetched_s": ("real", "s", "When the device had read the request from the ledger."),
+            "retrieved_s": ("real", "s", "When the device had fetched and verified the off-chain data."),
+            "acted_s": (
+                "real", "s",
+                "When the device had acted, and had the response of any service that it requested in turn."),
+            "responded_s": ("real", "s", "When the response was endorsed, and submitted for ordering."),
+            "response_ordered_s": ("real", "s", "When the orderers had agreed on the response's block."),
+            "response_committed_s": ("real", "s", "When the first peer had committed that block."),
+            "response_notified_s": ("real", "s", "When the application received the event."),
+            "response_fetched_s": ("real", "s", "When the application, or its gateway, had read the response."),
+            "delivered_s": ("real", "s", "When the application had the response."),
+            "latency_s": ("real", "s", "Time from start_s until the request ended, whatever its outcome."),
+            "outcome": (
+                "text", "",
+                "ok (the device carried out the request), refused (it responded with a nonzero status), "
+                "unavailable (the service was not registered), timeout (no response arrived) or failed (a "
+                "transaction failed, or the requester crashed)."),
+            "code": (
+                "text", "",
+                "The device's status, Fabric's code for the failed transaction, RESPONSE_NOT_FOUND or CRASHED. "
+                "Python reads the column as numbers if it has only statuses."),
+        },
+    },
+    "resources": {
+        "row": (
+            "One row per server and results.interval, covering the time since the node's previous row. Every "
+            "other node has a single row at the end of the run. After 3,600 samples, consecutive samples in which"
+            " all servers were idle share a row, so weight rows by their duration."),
+        "join": "by-time",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "time_s": ("real", "s", "End of the time that the row covers."),
+            "host": ("text", "", "Host that the node runs on."),
+            "node": ("text", "", "Name of the node or process."),
+            "role": (
+                "text", "",
+                "Role of the node. A programmed device has its group's name, and system is a host's background "
+                "load."),
+            "cpu_util": (
+                "real", "",
+                "CPU utilization of the host, from 0 to 1, including everything else that runs on it."),
+            "rx_bytes": ("integer", "B", "Received on the node's links, including link headers."),
+            "tx_bytes": ("integer", "B", "Sent on the node's links, including link headers."),
+            "disk_write_bytes": ("integer", "B", "Written to disk by the node itself."),
+            "disk_read_bytes": ("integer", "B", "Read from disk by the node itself."),
+            "memory_bytes": (
+                "integer", "B",
+                "Memory in use at time_s: public keys, ledger, world state, queued messages and connection "
+                "buffers."),
+            "process_cpu_s": ("real", "s", "CPU time of the node's own processes. Empty if it has none."),
+            "idle_j": (
+                "real", "J",
+                "Energy at the host's idle power, including while a program is down. Empty if the host has no "
+                "figure for it."),
+            "busy_j": (
+                "real", "J",
+                "Additional energy of busy cores. Nodes that share a host get equal shares of this and of idle_j."
+                " Empty if the host has no figure for it."),
+            "radio_j": (
+                "real", "J",
+                "Energy of the radio, from the link profile or, without one, from the host's energy per byte, "
+                "which excludes listening. Empty if there is neither."),
+            "energy_j": ("real", "J", "Sum of idle_j, busy_j and radio_j. Empty unless the first two are known."),
+            "measured_s": (
+                "real", "s",
+                "Duration of the row, excluding time in which the run only waited for a timeout. A row with 0 "
+                "counts in no mean."),
+        },
+    },
+    "streams": {
+        "row": "One row per viewing of a live stream. A time is empty if the viewing did not reach that stage.",
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "viewer": ("text", "", "The viewer's node."),
+            "stream": ("text", "", "Name of the stream."),
+            "start_s": ("real", "s", "When the viewer requested the stream."),
+            "token_s": ("real", "s", "When it received the response with the token."),
+            "connected_s": ("real", "s", "When the server accepted the token."),
+            "shown_s": ("real", "s", "When the player had buffered enough and showed the first frame."),
+            "end_s": ("real", "s", "When the viewer left or the viewing failed."),
+            "latency_s": ("real", "s", "Time from start_s to shown_s."),
+            "behind_s": ("real", "s", "Time from capture to display of the last frame."),
+            "stalls": ("integer", "", "How often playback stalled."),
+            "stalled_s": ("real", "s", "Total duration of the stalls."),
+            "missed": ("integer", "", "Number of frames dropped on the way."),
+            "bytes": ("integer", "B", "Size of the frames shown."),
+            "outcome": (
+                "text", "",
+                "ok, denied (the viewer received no token), refused (by the server), cut (the stream or the "
+                "connection ended) or blank (the viewer left before the first frame)."),
+            "detail": ("text", "", "The reason for the outcome."),
+        },
+    },
+    "telemetry": {
+        "row": (
+            "One row per message of the section traffic and subscriber of its topic. The three stages add up to "
+            "the latency, and a stage is empty if the message did not complete it."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "publisher": ("text", "", "The node that published the message."),
+            "receiver": ("text", "", "The subscriber, or the filter of a shared subscription."),
+            "topic": ("text", "", "Topic of the message."),
+            "qos": ("integer", "", "The lower of the publisher's and the subscriber's quality of service."),
+            "bytes": ("integer", "B", "Size of the payload."),
+            "sent_s": ("real", "s", "When the message was published."),
+            "received_s": ("real", "s", "When it first arrived. Empty unless the outcome is ok."),
+            "latency_s": ("real", "s", "Time from sent_s to received_s. Empty unless the outcome is ok."),
+            "outcome": ("text", "", "ok, lost or in-flight (at the end of the run)."),
+            "to_broker_s": (
+                "real", "s",
+                "Stage until the last byte first reaches the publisher's broker. Includes the publisher's waits "
+                "for a connection, for a free slot in its in-flight window, and for TCP retransmissions."),
+            "in_broker_s": (
+                "real", "s",
+                "Stage until a broker last passes the message to the subscriber's connection. Includes forwarding"
+                " over bridges, time in the subscriber's queue, and waits for the broker's CPU, for an offline "
+                "subscriber and for the PUBREL of QoS 2."),
+            "to_subscriber_s": (
+                "real", "s",
+                "Stage until the subscriber's application receives the message. At QoS 2, includes the round trip"
+                " until the broker's PUBREL arrives."),
+            "cause": ("text", "", "Why the message has not arrived, as in balance.csv."),
+        },
+    },
+    "transactions": {
+        "row": (
+            "One row per transaction or query of a simulated client, in order of completion. A time is empty if "
+            "the transaction did not reach that stage. For a retried transaction, submit_s and latency_s cover "
+            "all attempts, and the other columns describe the last one."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "round": (
+                "text", "",
+                "Label of the round, or platform, devices or keyVerification for the transactions of those "
+                "sections."),
+            "id": ("integer", "", "Index of the transaction in the round, from 0."),
+            "client": ("text", "", "The sender."),
+            "operation": ("text", "", "The operation that it calls."),
+            "kind": ("text", "", "write (ordered) or read (evaluated by one peer)."),
+            "submit_s": ("real", "s", "When the client started the transaction."),
+            "endorsed_s": ("real", "s", "When Endorse returned."),
+            "ordered_s": (
+                "real", "s",
+                "When Submit was acknowledged. The Raft leader has the transaction, but can still lose it."),
+            "committed_s": (
+                "real", "s",
+                "When CommitStatus returned or, with fabric-network, the commit event arrived. That event can "
+                "overtake the acknowledgement."),
+            "end_s": ("real", "s", "When the transaction ended."),
+            "latency_s": ("real", "s", "Time from submit_s to end_s."),
+            "block": ("integer", "", "Number of its block in its channel. Empty if committed_s is."),
+            "code": (
+                "text", "",
+                "VALID or another TxValidationCode for a write, OK for a read, or the gRPC status of the call "
+                "that failed."),
+            "envelope_bytes": ("integer", "B", "Size of the submitted transaction."),
+            "proposal_bytes": ("integer", "B", "Size of the signed proposal."),
+            "response_bytes": ("integer", "B", "Size of the chaincode's response."),
+            "attempts": ("integer", "", "Number of attempts: 1, unless the workload sets conflictRetries."),
+            "attempt_s": ("real", "s", "When the client started the last attempt."),
+            "channel": ("text", "", "Channel of the transaction."),
+        },
+    },
+}
+
+# What each event of events.csv means, and the columns after `detail` that it fills.
+EVENTS: dict[str, dict[str, Any]] = {
+    "add-consenter": {
+        "meaning": "The administrator was asked to add this orderer.",
+        "fields": {},
+    },
+    "add-consenter-missed": {
+        "meaning": (
+            "The fault add-consenter did not happen: the run ended first, or there was nothing to act on. detail "
+            "says which."),
+        "fields": {},
+    },
+    "add-consenter-refused": {
+        "meaning": "Adding this orderer was refused on a channel.",
+        "fields": {
+            "channel": "The channel.",
+            "cause": "The error message.",
+        },
+    },
+    "alter-data": {
+        "meaning": "Somebody started to alter the off-chain data that this application stores.",
+        "fields": {},
+    },
+    "alter-data-missed": {
+        "meaning": (
+            "The fault alter-data did not happen: the run ended first, or there was nothing to act on. detail "
+            "says which."),
+        "fields": {},
+    },
+    "answer-missing": {
+        "meaning": "A device did not answer a verification in time.",
+        "fields": {},
+    },
+    "backlog-overflow": {
+        "meaning": (
+            "At the end of the run: the broker's listen backlog was full, so it dropped segments of clients that "
+            "were connecting."),
+        "fields": {
+            "count": "Number of segments dropped.",
+        },
+    },
+    "commits-resumed": {
+        "meaning": (
+            "The first new block after a leader's crash was committed, under any leader. Without a crash: the "
+            "first block of a new leader."),
+        "fields": {
+            "channel": "The channel.",
+            "seconds": "Time since the crash or, without one, since the previous block was committed.",
+        },
+    },
+    "compromise": {
+        "meaning": "An orderer started to lie. Or: A device or the broker started to lie about keys.",
+        "fields": {},
+    },
+    "compromise-ended": {
+        "meaning": "The orderer stopped lying.",
+        "fields": {},
+    },
+    "compromise-missed": {
+        "meaning": (
+            "The fault compromise did not happen: the run ended first, or there was nothing to act on. detail "
+            "says which."),
+        "fields": {},
+    },
+    "connection-limit": {
+        "meaning": "Real connections beyond a limit were closed.",
+        "fields": {},
+    },
+    "connection-lost": {
+        "meaning": (
+            "The node lost a connection. Each node writes at most ten such rows, and a final row that counts all "
+            "further losses."),
+        "fields": {
+            "peer": "The other end: a broker, an MQTT client, or a server as host:port. Empty in the final row.",
+            "count": "Number of further losses. Empty except in the final row.",
+            "cause": "Why the connection was lost. Empty in the final row.",
+        },
+    },
+    "connection-restored": {
+        "meaning": "The node has a lost connection again.",
+        "fields": {
+            "peer": "The other end, as in connection-lost.",
+        },
+    },
+    "consenter-added": {
+        "meaning": "The administrator saw the addition take effect on a channel, up to a second late.",
+        "fields": {
+            "channel": "The channel.",
+            "count": "Number of consenters now.",
+        },
+    },
+    "consenter-removed": {
+        "meaning": "The administrator saw the removal take effect on a channel, up to a second late.",
+        "fields": {
+            "channel": "The channel.",
+            "count": "Number of consenters now.",
+        },
+    },
+    "crash": {
+        "meaning": "The node crashed.",
+        "fields": {},
+    },
+    "crash-missed": {
+        "meaning": (
+            "The fault crash did not happen: the run ended first, or there was nothing to act on. detail says "
+            "which."),
+        "fields": {},
+    },
+    "data-refused": {
+        "meaning": (
+            "The device refused off-chain data that is missing, altered, not sealed for it, or not signed by a "
+            "member of the ledger's organizations."),
+        "fields": {
+            "cause": "The reason.",
+        },
+    },
+    "eavesdropped": {
+        "meaning": "The attacker decrypted data.",
+        "fields": {},
+    },
+    "expire": {
+        "meaning": "The client's certificate expired.",
+        "fields": {},
+    },
+    "expire-missed": {
+        "meaning": (
+            "The fault expire did not happen: the run ended first, or there was nothing to act on. detail says "
+            "which."),
+        "fields": {},
+    },
+    "failed": {
+        "meaning": (
+            "At the end of a round: its transactions that failed with one code and message. Messages that differ "
+            "only in names and numbers count as one. The node is the first client that had the failure."),
+        "fields": {
+            "round": "Label of the round.",
+            "count": "Number of transactions.",
+            "code": "Their code, as in transactions.csv.",
+            "cause": "The first of their error messages. Empty if there is none.",
+        },
+    },
+    "fenced": {
+        "meaning": "The queue's controller has not heard from this broker for too long.",
+        "fields": {},
+    },
+    "flood-accepted": {
+        "meaning": "The broker accepted all messages of a flood.",
+        "fields": {},
+    },
+    "flood-missed": {
+        "meaning": (
+            "The fault flood did not happen: the run ended first, or there was nothing to act on. detail says "
+            "which."),
+        "fields": {},
+    },
+    "flood-refused": {
+        "meaning": "The broker refused the attacker or messages of its flood.",
+        "fields": {},
+    },
+    "forge-endorsement": {
+        "meaning": "The client started to forge endorsements.",
+        "fields": {},
+    },
+    "forge-endorsement-ended": {
+        "meaning": "The client stopped forging endorsements.",
+        "fields": {},
+    },
+    "forge-endorsement-missed": {
+        "meaning": (
+            "The fault forge-endorsement did not happen: the run ended first, or there was nothing to act on. "
+            "detail says which."),
+        "fields": {},
+    },
+    "forked": {
+        "meaning": "A peer committed a block that differs from the one that the orderers agreed on.",
+        "fields": {
+            "channel": "The channel.",
+        },
+    },
+    "given-up": {
+        "meaning": "The run stopped waiting for what detail names.",
+        "fields": {},
+    },
+    "key-mismatch": {
+        "meaning": "A verification found a different key.",
+        "fields": {},
+    },
+    "lag-exceeded": {
+        "meaning": "The simulation fell behind the real clock by more than serve.maxLag.",
+        "fields": {},
+    },
+    "leader-elected": {
+        "meaning": "This orderer became the Raft leader.",
+        "fields": {
+            "channel": "The channel.",
+        },
+    },
+    "link-down": {
+        "meaning": "The node's link went down.",
+        "fields": {},
+    },
+    "link-down-ended": {
+        "meaning": "The node's link is up again.",
+        "fields": {},
+    },
+    "link-down-missed": {
+        "meaning": (
+            "The fault link-down did not happen: the run ended first, or there was nothing to act on. detail says"
+            " which."),
+        "fields": {},
+    },
+    "load-began": {
+        "meaning": "The chaincode can be invoked. The times of faults count from here.",
+        "fields": {},
+    },
+    "log": {
+        "meaning": "A device program, or a script that runs the simulation, logged the text in detail.",
+        "fields": {},
+    },
+    "log-truncated": {
+        "meaning": "The broker discarded records that the new leader does not have.",
+        "fields": {
+            "count": "Number of records.",
+        },
+    },
+    "malformed": {
+        "meaning": "A client violated the MQTT protocol, and the broker closed its connection.",
+        "fields": {
+            "peer": "The client. Empty if it has no identifier yet.",
+            "cause": "The violation.",
+        },
+    },
+    "memory-limit": {
+        "meaning": "Real connections were aborted, because the program's memory grew too much.",
+        "fields": {},
+    },
+    "message-dropped": {
+        "meaning": (
+            "A broker or bridge had no room for a message: the first ten for a client have a row each, and a "
+            "final row counts the rest. Or a client or bridge dropped messages of QoS 0 while it had no "
+            "connection."),
+        "fields": {
+            "peer": "The recipient for which there was no room. Empty for messages dropped without a connection.",
+            "count": "Number of messages.",
+        },
+    },
+    "messages-lost": {
+        "meaning": "A leader was lost, together with messages that it had acknowledged but not ordered.",
+        "fields": {
+            "channel": "The channel.",
+            "count": "Number of messages.",
+        },
+    },
+    "partition-leader": {
+        "meaning": "The broker was elected leader of a partition.",
+        "fields": {},
+    },
+    "partition-offline": {
+        "meaning": "No in-sync replica of a partition is alive. The node is the controller.",
+        "fields": {},
+    },
+    "rebalanced": {
+        "meaning": "The consumer was assigned partitions. A device's first assignment is omitted.",
+        "fields": {
+            "count": "Number of partitions.",
+        },
+    },
+    "records-lost": {
+        "meaning": (
+            "At the end of the run: acknowledged records that the leaders lack. Without readers, the event "
+            "appears only if records were lost."),
+        "fields": {
+            "count": "Number of records lost.",
+        },
+    },
+    "records-read": {
+        "meaning": (
+            "At the end of the run: what the readers read. detail also says how many records they read more than "
+            "once."),
+        "fields": {
+            "count": "Number of different records.",
+            "seconds": "Maximum latency from producer to reader.",
+        },
+    },
+    "refused": {
+        "meaning": (
+            "A peer refused a proposal or a block. Or: An MQTT broker refused a client or its request. Or: A "
+            "streaming server refused a camera or a viewer."),
+        "fields": {
+            "channel": "The channel. Empty if a proposal names none.",
+            "cause": "The reason.",
+            "peer": "The client. Empty if it has no identifier yet.",
+        },
+    },
+    "rejected": {
+        "meaning": "A peer marked a transaction invalid. Read conflicts are in conflicts.csv instead.",
+        "fields": {
+            "channel": "The channel.",
+            "code": "The TxValidationCode.",
+        },
+    },
+    "remove-consenter": {
+        "meaning": "The administrator was asked to remove this orderer.",
+        "fields": {},
+    },
+    "remove-consenter-missed": {
+        "meaning": (
+            "The fault remove-consenter did not happen: the run ended first, or there was nothing to act on. "
+            "detail says which."),
+        "fields": {},
+    },
+    "remove-consenter-refused": {
+        "meaning": "Removing this orderer was refused on a channel.",
+        "fields": {
+            "channel": "The channel.",
+            "cause": "The error message.",
+        },
+    },
+    "replay": {
+        "meaning": "The client started to submit every valid transaction once more.",
+        "fields": {},
+    },
+    "replay-accepted": {
+        "meaning": "The node accepted a replayed message.",
+        "fields": {},
+    },
+    "replay-ended": {
+        "meaning": "The client stopped replaying transactions.",
+        "fields": {},
+    },
+    "replay-missed": {
+        "meaning": (
+            "The fault replay did not happen: the run ended first, or there was nothing to act on. detail says "
+            "which."),
+        "fields": {},
+    },
+    "replay-refused": {
+        "meaning": "The node refused a replayed message, or the attacker.",
+        "fields": {},
+    },
+    "replay-token": {
+        "meaning": "The application started to play streams with the tokens of other viewers.",
+        "fields": {},
+    },
+    "replay-token-missed": {
+        "meaning": (
+            "The fault replay-token did not happen: the run ended first, or there was nothing to act on. detail "
+            "says which."),
+        "fields": {},
+    },
+    "request-refused": {
+        "meaning": "The broker refused an SSCP request of this client.",
+        "fields": {
+            "cause": "The reason.",
+        },
+    },
+    "restart": {
+        "meaning": "The node's programs started again.",
+        "fields": {},
+    },
+    "restart-missed": {
+        "meaning": (
+            "The fault restart did not happen: the run ended first, or there was nothing to act on. detail says "
+            "which."),
+        "fields": {},
+    },
+    "revoke": {
+        "meaning": "The client's certificate was put on its organization's revocation list.",
+        "fields": {},
+    },
+    "revoke-missed": {
+        "meaning": (
+            "The fault revoke did not happen: the run ended first, or there was nothing to act on. detail says "
+            "which."),
+        "fields": {},
+    },
+    "revoke-refused": {
+        "meaning": "An orderer refused the update that revokes a certificate. The administrator retries.",
+        "fields": {
+            "channel": "The channel.",
+            "cause": "The error message.",
+        },
+    },
+    "revoked-certificate-accepted": {
+        "meaning": "The broker admitted an attacker with a revoked certificate.",
+        "fields": {},
+    },
+    "revoked-certificate-missed": {
+        "meaning": (
+            "The fault revoked-certificate did not happen: the run ended first, or there was nothing to act on. "
+            "detail says which."),
+        "fields": {},
+    },
+    "revoked-certificate-refused": {
+        "meaning": "The broker refused an attacker with a revoked certificate.",
+        "fields": {},
+    },
+    "stream-ended": {
+        "meaning": "The camera's stream ended.",
+        "fields": {
+            "cause": "The reason.",
+        },
+    },
+    "sybil-accepted": {
+        "meaning": "The broker registered a made-up device.",
+        "fields": {},
+    },
+    "sybil-missed": {
+        "meaning": (
+            "The fault sybil did not happen: the run ended first, or there was nothing to act on. detail says "
+            "which."),
+        "fields": {},
+    },
+    "sybil-refused": {
+        "meaning": "The broker did not admit the attacker or a made-up device.",
+        "fields": {},
+    },
+    "tamper-key": {
+        "meaning": "The device's copy of a key was replaced.",
+        "fields": {},
+    },
+    "tamper-key-missed": {
+        "meaning": (
+            "The fault tamper-key did not happen: the run ended first, or there was nothing to act on. detail "
+            "says which."),
+        "fields": {},
+    },
+    "tampered-send-caught": {
+        "meaning": "The device tried to send with a false copy of a key. Verification failed, and nothing was sent.",
+        "fields": {},
+    },
+    "tampered-send-missed": {
+        "meaning": "The device sent data with a false copy of a key.",
+        "fields": {},
+    },
+    "telemetry-heard": {
+        "meaning": (
+            "At the end of the run, for each outage: when all affected publishers were heard again. The node is "
+            "the first one that had the outage."),
+        "fields": {
+            "seconds": (
+                "Time from the end of the outage, rounded to milliseconds. Empty if they were never all heard "
+                "again."),
+        },
+    },
+    "telemetry-lost": {
+        "meaning": "At the end of a run with outages: the messages that this subscriber lost for one cause.",
+        "fields": {
+            "count": "Number of messages.",
+            "cause": "The cause, as in balance.csv.",
+        },
+    },
+    "token-stolen": {
+        "meaning": "The attacker used a token before its viewer did. detail names the stream.",
+        "fields": {},
+    },
+    "undeliverable": {
+        "meaning": "Data could not be sent or did not arrive, or a topic to subscribe to was unknown.",
+        "fields": {},
+    },
+    "unfenced": {
+        "meaning": "The fenced broker is back.",
+        "fields": {},
+    },
+}

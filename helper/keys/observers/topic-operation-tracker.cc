@@ -116,7 +116,10 @@ TopicOperationTracker::Watch(Ptr<SscpRegistry> registry)
     connect("Refused", MakeSink<Text, Text>([this](Text client, Text reason) {
                 // A real program may have any identifier, also one that looks like a formula.
                 const bool isPlain = client.find_first_of("=+-@ \t\r\n") != 0;
-                m_events.Add(isPlain ? client : "client " + client, "request-refused", reason);
+                m_events.Add(isPlain ? client : "client " + client,
+                             "request-refused",
+                             reason,
+                             EventFields().Cause(reason));
             }));
 }
 

@@ -29,6 +29,7 @@ FabricTransaction::FabricTransaction(FabricClient& client,
       m_number(number),
       m_done(std::move(done))
 {
+    m_result.channel = m_request.channel;
     m_result.isReadOnly = m_request.isReadOnly;
     m_result.submitted = Simulator::Now();
 }

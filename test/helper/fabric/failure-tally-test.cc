@@ -23,9 +23,11 @@ TEST(FailureTally, CountsWhatDiffersOnlyInNamesAsOneReason)
     tally.Record("make", events);
     tally.Record("read", events);
 
-    EXPECT_EQ(events.GetTable().ToString(),
-              "run,time_s,node,event,detail\n"
-              "1,0,client1,failed,make 1 ABORTED: no peer answers\n"
-              "1,0,client2,failed,make 2 ABORTED: the asset asset17 exists (at 3f2a-bb)\n"
-              "1,0,client3,failed,make 1 MVCC_READ_CONFLICT\n");
+    EXPECT_EQ(
+        events.GetTable().ToString(),
+        "run,time_s,node,event,detail,peer,channel,round,count,seconds,code,cause\n"
+        "1,0,client1,failed,make 1 ABORTED: no peer answers,,,make,1,,ABORTED,no peer answers\n"
+        "1,0,client2,failed,make 2 ABORTED: the asset asset17 exists (at "
+        "3f2a-bb),,,make,2,,ABORTED,the asset asset17 exists (at 3f2a-bb)\n"
+        "1,0,client3,failed,make 1 MVCC_READ_CONFLICT,,,make,1,,MVCC_READ_CONFLICT,\n");
 }

@@ -36,9 +36,10 @@ TEST_F(BrokerEventsTest, TellWhatTheBrokerDoesNotTake)
     RunUntil(MilliSeconds(10));
 
     EXPECT_EQ(eventLog.GetTable().ToString(),
-              "run,time_s,node,event,detail\n"
-              "1,0.003,broker,malformed,a client: the first packet is not CONNECT [MQTT-3.1.0-1]\n"
-              "1,0.008,broker,refused,a client: reason code 0x84\n");
+              "run,time_s,node,event,detail,peer,channel,round,count,seconds,code,cause\n"
+              "1,0.003,broker,malformed,a client: the first packet is not CONNECT "
+              "[MQTT-3.1.0-1],,,,,,,the first packet is not CONNECT [MQTT-3.1.0-1]\n"
+              "1,0.008,broker,refused,a client: reason code 0x84,,,,,,,reason code 0x84\n");
 }
 
 TEST_F(BrokerEventsTest, TellWhatTheBrokerCannotKeep)
@@ -55,8 +56,8 @@ TEST_F(BrokerEventsTest, TellWhatTheBrokerCannotKeep)
     RunUntil(MilliSeconds(20));
 
     EXPECT_EQ(eventLog.GetTable().ToString(),
-              "run,time_s,node,event,detail\n"
-              "1,0.011,broker,message-dropped,of t for reader\n");
+              "run,time_s,node,event,detail,peer,channel,round,count,seconds,code,cause\n"
+              "1,0.011,broker,message-dropped,of t for reader,reader,,,1,,,\n");
     for (int i = 0; i < 20; ++i)
     {
         sender->Publish("t", SharedBytes("x"), 1);
@@ -65,5 +66,6 @@ TEST_F(BrokerEventsTest, TellWhatTheBrokerCannotKeep)
     watcher.Finish();
     const auto text = eventLog.GetTable().ToString();
     EXPECT_EQ(std::count(text.begin(), text.end(), '\n'), 1 + 10 + 1);
-    EXPECT_NE(text.find("1,0.03,broker,message-dropped,11 more for reader\n"), std::string::npos);
+    EXPECT_NE(text.find("1,0.03,broker,message-dropped,11 more for reader,reader,,,11,,,\n"),
+              std::string::npos);
 }

@@ -43,12 +43,14 @@ TEST_F(ConnectionEventsTest, TellWhyAConnectionIsLostAndWhenItIsBack)
 
     // To connect takes 2 ms, a packet 1 ms.
     EXPECT_EQ(eventLog.GetTable().ToString(),
-              "run,time_s,node,event,detail\n"
-              "1,0.01,device1,connection-lost,broker: connection reset by peer\n"
-              "1,0.01,broker,connection-lost,device1: ended without DISCONNECT\n"
-              "1,1.013,broker,connection-restored,device1\n"
-              "1,1.014,device1,connection-restored,broker\n"
-              "1,1.014,device1,message-dropped,2 messages of QoS 0 without a connection\n");
+              "run,time_s,node,event,detail,peer,channel,round,count,seconds,code,cause\n"
+              "1,0.01,device1,connection-lost,broker: connection reset by "
+              "peer,broker,,,,,,connection reset by peer\n"
+              "1,0.01,broker,connection-lost,device1: ended without DISCONNECT,device1,,,,,,ended "
+              "without DISCONNECT\n"
+              "1,1.013,broker,connection-restored,device1,device1,,,,,,\n"
+              "1,1.014,device1,connection-restored,broker,broker,,,,,,\n"
+              "1,1.014,device1,message-dropped,2 messages of QoS 0 without a connection,,,,2,,,\n");
 }
 
 TEST_F(ConnectionEventsTest, CountWhatHappensAgainAndAgain)
@@ -67,6 +69,6 @@ TEST_F(ConnectionEventsTest, CountWhatHappensAgainAndAgain)
     const auto text = eventLog.GetTable().ToString();
     const auto rows = static_cast<uint32_t>(std::count(text.begin(), text.end(), '\n')) - 1;
     EXPECT_EQ(rows, 2 * ConnectionEvents::MOST_TOLD + 1);
-    EXPECT_NE(text.find("5 times more; the last: orderer1:7050: connection refused\n"),
+    EXPECT_NE(text.find("5 times more; the last: orderer1:7050: connection refused,,,,5,,,\n"),
               std::string::npos);
 }

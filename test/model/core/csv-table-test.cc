@@ -221,5 +221,6 @@ TEST(EventLog, ControlCharactersBecomeSpaces)
     EventLog events(1);
     events.Add("peer1", "refused", std::string("\0devices\0Org1MSP not\nfound", 26));
     EXPECT_EQ(events.GetTable().ToString(),
-              "run,time_s,node,event,detail\n1,0,peer1,refused, devices Org1MSP not found\n");
+              "run,time_s,node,event,detail,peer,channel,round,count,seconds,code,cause\n"
+              "1,0,peer1,refused, devices Org1MSP not found,,,,,,,\n");
 }

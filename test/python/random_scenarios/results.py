@@ -18,7 +18,7 @@ from iotledger._base.points import parse_quantity
 from iotledger._subjects.requests import REQUEST_STEPS
 from iotledger._subjects.streams import STEPS as STREAM_STEPS
 
-from . import balance
+from . import balance, descriptions
 
 Row = dict[str, str]
 OUTCOMES = {"ok", "mismatch", "timeout", "undeliverable"}
@@ -55,6 +55,7 @@ def find_faults(folder: Path, scenario: il.Scenario, end: float, seen: dict[str,
     for path in sorted(folder.glob("*.csv")):
         if NO_NUMBER.search(path.read_text(encoding="utf-8")):
             yield f"{path.name}: a value is not a number"
+    yield from descriptions.find_faults(folder)
     latest = Decimal(repr(end)) + Decimal("1e-6")  # a double, of times to the nanosecond
     yield from _check_times(folder, latest)
     if scenario.has("fabric"):

@@ -1,0 +1,41 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#ifndef TRAFFIC_ROWS_H
+#define TRAFFIC_ROWS_H
+
+#include "ns3/result-row.h"
+
+namespace ns3
+{
+namespace iotledger
+{
+
+/// A row of telemetry.csv. @ingroup iot-ledger
+struct TelemetryRow
+{
+    static const ResultTable& Describe(); //!< in traffic-keys.cc
+
+    uint64_t run{0};
+    std::string_view publisher;
+    std::string_view receiver;
+    std::string_view topic;
+    uint64_t qos{0};
+    uint64_t bytes{0};
+    TimeCell sent;
+    TimeCell received;
+    TimeCell latency;
+    std::string_view outcome;
+    TimeCell toBroker;
+    TimeCell inBroker;
+    TimeCell toSubscriber;
+    std::string_view cause;
+};
+
+} // namespace iotledger
+} // namespace ns3
+
+#endif // TRAFFIC_ROWS_H

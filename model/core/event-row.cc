@@ -1,0 +1,51 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "event-row.h"
+
+namespace ns3
+{
+namespace iotledger
+{
+
+const ResultTable&
+EventRow::Describe()
+{
+    using Row = EventRow;
+    // clang-format off
+    static const auto table = DescribeTable("events", ResultTable::Join::BY_TIME,
+        "One row per fault, attack, detection, lost connection, election, abandoned wait or "
+        "line that a device logged. The columns after detail are the event's fields, and are "
+        "empty if the event has no such field.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("time_s", &Row::time, "s",
+            "When the event happened. Events that count something are written at the end of the "
+            "round or run."),
+        Column("node", &Row::node, "", "Node at which it happened, or run for the run as a whole."),
+        Column("event", &Row::event, "", "Name of the event."),
+        Column("detail", &Row::detail, "",
+            "Description for people, whose wording may change. Control characters are replaced "
+            "by spaces, here and in the fields."),
+        Column("peer", &Row::peer, "",
+            "The other end of a connection. An identifier that a spreadsheet might interpret as "
+            "a formula follows the word client."),
+        Column("channel", &Row::channel, "",
+            "Channel of the ledger. A name that a spreadsheet might interpret as a formula "
+            "follows the word channel."),
+        Column("round", &Row::round, "", "Label of the round, as in transactions.csv."),
+        Column("count", &Row::count, "", "What the event counts."),
+        Column("seconds", &Row::seconds, "s", "Duration that the event reports."),
+        Column("code", &Row::code, "", "Validation code or gRPC status of a transaction."),
+        Column("cause", &Row::cause, "",
+            "Reason or error message. A text that a spreadsheet might interpret as a formula "
+            "follows the word reason."),
+    });
+    // clang-format on
+    return table;
+}
+
+} // namespace iotledger
+} // namespace ns3
