@@ -157,3 +157,19 @@ def test_names_stay(path):
     today = names.offered()
     for kind, there in json.loads(path.read_text(encoding="utf-8")).items():
         assert not set(there) - set(today[kind]), f"{kind} that are gone; give them back as deprecated aliases"
+
+
+def test_a_new_header_is_private_unless_users_need_it():
+    from members import public_headers
+
+    root = RELEASED.parents[1]
+    released = {name for path in RELEASED.glob("*/names.json") for name in json.loads(path.read_text())["headers"]}
+    shown = " ".join(path.read_text(encoding="utf-8") for path in (*root.glob("examples/*.cc"), *root.glob("doc/*.rst"))
+                     if path.name != "architecture.rst")
+    # Released headers cannot do without these.
+    included = {"connection-events.h", "fault-schedule.h", "load-recorder.h", "missed-events.h", "mqtt-observer.h",
+                "result-table.h", "shared-network.h"}
+
+    new = {header.name for header in public_headers(root)} - released - included
+
+    assert [name for name in new if name not in shown and name[:-2].title().replace("-", "") not in shown] == []

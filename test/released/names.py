@@ -17,6 +17,7 @@ from typing import Iterator
 
 import iotledger as il
 from iotledger import cli
+from iotledger._base.described import EVENTS, TABLES
 from members import public_headers
 
 ROOT = Path(cli.__file__).resolve().parents[2]
@@ -62,7 +63,8 @@ def offered() -> dict[str, list[str]]:
     keys = [row["key"] for row in il.schema()]
     values = [f"{row['key']}={choice}" for row in il.schema() for choice in row["choices"]]
     found = {"headers": [path.name for path in public_headers(ROOT)], "types": types(), "python": python_names(),
-             "driver": flags(cli.make_parser()), "scenario": [*keys, *values]}
+             "driver": flags(cli.make_parser()), "scenario": [*keys, *values], "events": EVENTS,
+             "columns": [f"{table}.{column}" for table, own in TABLES.items() for column in own["columns"]]}
     return {kind: sorted(set(names)) for kind, names in found.items()}
 
 

@@ -14,6 +14,7 @@ import warnings
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, BinaryIO, Callable, Mapping, Sequence
 
+from .._base import described
 from .._base.points import Point, cells, expand, yaml_value
 from .._base.text import noun
 from .._store import folders, manifest
@@ -23,11 +24,10 @@ from .._store.manifest import ResultError
 if TYPE_CHECKING:
     from .._subjects.tables import Tables
 
-TABLES = ("operations.csv", "telemetry.csv", "requests.csv", "streams.csv", "transactions.csv", "blocks.csv",
-          "resources.csv", "events.csv", "caliper.csv", "messages.csv", "publishes.csv", "devices.csv",
-          "conflicts.csv", "handshakes.csv", "load.csv", "guests.csv", "balance.csv", "deliveries.csv")
-# Runs that are kept from an earlier release lack these, though their scenario is the same.
-LATER_TABLES = ("conflicts.csv", "handshakes.csv", "load.csv", "balance.csv", "deliveries.csv")
+TABLES = tuple(f"{name}.csv" for name in described.TABLES)
+# Runs that are kept from an earlier release may lack any other, though their scenario is the same.
+FIRST_TABLES = ("operations.csv", "telemetry.csv", "requests.csv", "streams.csv", "transactions.csv", "blocks.csv",
+                "resources.csv", "events.csv", "caliper.csv", "messages.csv")
 BLOCK = 1 << 20  # bytes that are copied at a time
 UNFINISHED = "unfinished"  # folder in that of a sweep
 AS_PARQUET = {name: name.replace(".csv", ".parquet") for name in TABLES if name != "caliper.csv"}  # if asked for
@@ -137,11 +137,11 @@ def points_of(facts: Mapping[str, Any], scenario_yaml: str) -> list[Point]:
 
 
 def merge_tables(out: Path, runs: Sequence[tuple[Point, Path]]) -> None:
-    """Joins each kind of table that all runs have (of LATER_TABLES: any), with the point and its values in front."""
+    """Joins each kind of table that any run has (of FIRST_TABLES: all), with the point and its values in front."""
     swept = cells(list({point.number: point for point, _ in runs}.values()))
     for name in TABLES:
         parts = [(point, folder / name) for point, folder in runs if (folder / name).is_file()]
-        if len(parts) < (1 if name in LATER_TABLES else len(runs)):
+        if len(parts) < (len(runs) if name in FIRST_TABLES else 1):
             continue
         if name == "balance.csv" and (lacking := len(runs) - len(parts)):
             warnings.warn(f"{out}: {lacking} of {len(runs)} runs {'has' if lacking == 1 else 'have'} no message "

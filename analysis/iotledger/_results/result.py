@@ -8,10 +8,12 @@ from __future__ import annotations
 import io
 import os
 import tempfile
+import textwrap
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Iterable
 
+from .._base.described import TABLES
 from .._base.points import yaml_text
 from .._store import manifest
 
@@ -21,6 +23,18 @@ if TYPE_CHECKING:
     from matplotlib.figure import Figure
 
     from .._subjects.tables import Tables
+
+
+def _described(name: str) -> cached_property[pandas.DataFrame]:
+    """The property for a table, whose help is what the table's section says of it."""
+    def read(self: Result) -> pandas.DataFrame:
+        return self._table(name)
+
+    columns = (f"{column}{unit and f' [{unit}]'}: {meaning}"
+               for column, (_, unit, meaning) in TABLES[name]["columns"].items())
+    read.__doc__ = "\n".join([textwrap.fill(TABLES[name]["row"], 100), "",
+                              *(textwrap.fill(line, 100, subsequent_indent="    ") for line in columns)])
+    return cached_property(read)
 
 
 class Result:
@@ -34,6 +48,25 @@ class Result:
     Tables of a sweep have `point` and the swept keys as further columns. A table that the scenario
     does not write raises FileNotFoundError.
     """
+
+    operations = _described("operations")
+    telemetry = _described("telemetry")
+    balance = _described("balance")
+    deliveries = _described("deliveries")
+    publishes = _described("publishes")
+    devices = _described("devices")
+    requests = _described("requests")
+    streams = _described("streams")
+    handshakes = _described("handshakes")
+    guests = _described("guests")
+    transactions = _described("transactions")
+    conflicts = _described("conflicts")
+    blocks = _described("blocks")
+    caliper = _described("caliper")
+    events = _described("events")
+    resources = _described("resources")
+    load = _described("load")
+    messages = _described("messages")
 
     def __init__(self, folder: str | os.PathLike[str]) -> None:
         """Opens the finished result in a folder.
@@ -49,169 +82,9 @@ class Result:
         manifest.check(self.folder, self.manifest, contents=False)
 
     @cached_property
-    def operations(self) -> pandas.DataFrame:
-        """One row for each key-verification operation, with the parts of its latency [s]."""
-        return self._table("operations")
-
-    @cached_property
-    def telemetry(self) -> pandas.DataFrame:
-        """One row for each published message and each node that subscribes to its topic.
-
-        `outcome` is ok, lost or in-flight, and `cause` says why a message has not arrived. `received_s` and
-        `latency_s` [s] are not numbers then.
-        `to_broker_s`, `in_broker_s` and `to_subscriber_s` [s] add up to the latency.
-        """
-        return self._table("telemetry")
-
-    @cached_property
-    def balance(self) -> pandas.DataFrame:
-        """What became of all MQTT messages: a `count` for each `group` of publishers, `subscriber` and `outcome`.
-
-        `outcome` is ok, lost, in-flight (at the end of the run) or no-subscriber. `cause` says why messages were lost
-        or what blocks their way, and `node` on which client's connection.
-        """
-        return self._table("balance")
-
-    @cached_property
-    def deliveries(self) -> pandas.DataFrame:
-        """One row for each message and subscriber, if the publisher or the subscriber is a programmed device.
-
-        `latency_s` [s] runs from publish, at `sent_s`, to receipt. `outcome` and `cause` are as in `balance`.
-        """
-        return self._table("deliveries")
-
-    @cached_property
-    def publishes(self) -> pandas.DataFrame:
-        """One row for each message that a device of the section `devices` published.
-
-        `latency_s` [s] lasts until the broker's acknowledgement; with QoS 0, until the connection
-        had the message. It is a number only where `outcome` is ok. The other outcomes are refused,
-        lost, and unfinished: still under way when the run ended.
-        """
-        return self._table("publishes")
-
-    @cached_property
-    def devices(self) -> pandas.DataFrame:
-        """One row for each call of `node.record`: `time_s`, `node`, `group`, and what was recorded.
-
-        A cell is missing where the call did not name its column. Flags are 0 or 1. A column is text
-        if any of its cells is not a number, such as `open` or `007`.
-        """
-        return self._table("devices")
-
-    @cached_property
-    def requests(self) -> pandas.DataFrame:
-        """One row for each request of a service of the platform, with the time of each step [s].
-
-        `outcome` is ok, refused (the device answered with another status than 0), unavailable (the
-        service is not registered), timeout or failed (a transaction); `code` is the status or what
-        Fabric said. What was not reached is not a number.
-        """
-        return self._table("requests")
-
-    @cached_property
-    def streams(self) -> pandas.DataFrame:
-        """One row for each time that somebody wanted to watch a live stream.
-
-        The viewer asked, had its token, was connected, saw the first picture and left at `start_s`,
-        `token_s`, `connected_s`, `shown_s` and `end_s` [s]; what was not reached is not a number.
-        `behind_s` is how far the last picture was behind the camera.
-        `outcome` is ok, denied (no token), refused (by the server), cut (the stream ended) or blank (the
-        viewer left before the first picture), and `detail` says why.
-        """
-        return self._table("streams")
-
-    @cached_property
-    def handshakes(self) -> pandas.DataFrame:
-        """One row for each TLS handshake that a broker completed, with `results.handshakes: true`.
-
-        `node` is the broker, and `kind` is full or resumed. `latency_s` runs from `start_s`, when the `client` began
-        to connect, until the broker had accepted it. `rx_bytes` and `tx_bytes` are the TLS records that the broker
-        received and sent. `attempts` counts how often the client began to connect since its previous row. A client
-        that tried in vain until the end has a last row of the kind failed, without latency and bytes.
-        """
-        return self._table("handshakes")
-
-    @cached_property
-    def guests(self) -> pandas.DataFrame:
-        """One row for each connection of a real program, in a run that was served or replayed.
-
-        It went from `node` to `server`, from `opened_s` to `ended_s` [s]; `end` says how it ended.
-        `from_program_bytes` and `to_program_bytes` are what it carried.
-        """
-        return self._table("guests")
-
-    @cached_property
-    def transactions(self) -> pandas.DataFrame:
-        """One row for each transaction or query of a ledger's workload.
-
-        `submit_s`, `endorsed_s`, `ordered_s`, `committed_s` and `end_s` are when the client called,
-        had the endorsed transaction, the orderer's acknowledgement, the commit status, and its
-        outcome [s]; what was not reached is not a number. `kind` is read or write; `code` is
-        VALID of a write that succeeded and OK of a read, else the name of Fabric's TxValidationCode
-        or of the gateway's gRPC status. Sizes are in bytes. The last of its `attempts` began at `attempt_s`.
-        """
-        return self._table("transactions")
-
-    @cached_property
-    def conflicts(self) -> pandas.DataFrame:
-        """One row for each attempt at a transaction that ended in a read conflict.
-
-        `key` is what it had read, or the start of the range that ends at `range_end`; both are text.
-        `changed_in` is same-block or earlier-block.
-        """
-        return self._table("conflicts")
-
-    @cached_property
-    def blocks(self) -> pandas.DataFrame:
-        """One row for each block of a ledger's channels.
-
-        `reason` is why it was cut: count, bytes, timeout, oversize or config. It was cut by the
-        leader, agreed on by Raft, and committed at the first and at the last peer, at `cut_s`,
-        `agreed_s`, `first_commit_s` and `last_commit_s` [s].
-        """
-        return self._table("blocks")
-
-    @cached_property
-    def caliper(self) -> pandas.DataFrame:
-        """One row for each round of a ledger's workload, with the columns of Caliper's report."""
-        return self._table("caliper")
-
-    @cached_property
     def block_files(self) -> list[Path]:
         """The exported blocks, by path, if there are any: Fabric's tools decode them."""
         return sorted(self.folder.glob("**/blocks/*/block_*.pb"))
-
-    @cached_property
-    def events(self) -> pandas.DataFrame:
-        """One row for each fault, each thing that was detected, and each line that a device logged."""
-        return self._table("events")
-
-    @cached_property
-    def resources(self) -> pandas.DataFrame:
-        """CPU, network, disk and memory of hosts and nodes over time.
-
-        A row tells of the time since the node's row before: `cpu_util` is of the host, with
-        whatever else runs there; `process_cpu_s` [s] is the core-time of the node's own process.
-        In a long run, a row may cover many idle intervals: weight rows by their length.
-        `energy_j` [J] is the sum of `idle_j`, `busy_j` and `radio_j`; each is empty without figures for it.
-        `measured_s` [s] is the row's time without waits for a timeout; a row with 0 counts in no mean.
-        """
-        return self._table("resources")
-
-    @cached_property
-    def load(self) -> pandas.DataFrame:
-        """The fullest cores, threads, disks, links and queues over time: a row for each `kind`, `role` and sample.
-
-        From `begin_s` to `time_s` [s], `node` was the fullest of its role, and `busy` for that share of the time. At
-        `time_s`, work waited longest at `queue`: for `wait_s` [s].
-        """
-        return self._table("load")
-
-    @cached_property
-    def messages(self) -> pandas.DataFrame:
-        """Each message of the protocols between a device and the broker, if they were asked for."""
-        return self._table("messages")
 
     @cached_property
     def summary(self) -> pandas.DataFrame:

@@ -14,6 +14,8 @@ from collections import Counter, defaultdict
 from pathlib import Path
 from typing import BinaryIO, Callable, Iterator, Sequence
 
+from .._base.described import TABLES
+
 Row = dict[str, str]
 
 
@@ -24,7 +26,7 @@ def join(folders: Sequence[Path], out: Path) -> None:
             sources = [stack.enter_context(open(folder / table.name, "rb")) for folder in folders]
             header, *_ = [source.readline() for source in sources]
             target.write(header)
-            _JOINS.get(table.name, _append)(header.decode().strip().split(","), sources, target)
+            _JOINS[TABLES[table.stem]["join"]](header.decode().strip().split(","), sources, target)
 
 
 def _append(_columns: list[str], sources: Sequence[BinaryIO], target: BinaryIO) -> None:
@@ -78,5 +80,4 @@ def _fullest(rows: Sequence[Row]) -> Iterator[Row]:
 
 
 _JOINS: dict[str, Callable[[list[str], Sequence[BinaryIO], BinaryIO], None]] = {
-    "events.csv": _sort_by_time, "resources.csv": _sort_by_time, "load.csv": _keep_fullest,
-    "balance.csv": _add_counts}
+    "append": _append, "by-time": _sort_by_time, "busiest": _keep_fullest, "add-counts": _add_counts}

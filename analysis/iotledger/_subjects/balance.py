@@ -34,7 +34,6 @@ class Balance(Subject):
     """How many MQTT messages had which outcome."""
 
     name = "balance"
-    texts, numbers = ("group", "subscriber", "outcome", "cause", "node"), ("count",)
 
     def quantities(self, tables: Tables) -> Iterator[Quantity]:
         """What summary.csv says of the balance: one value for each run."""

@@ -32,8 +32,6 @@ class Blocks(Subject):
     """Blocks of a ledger's channels."""
 
     name, chapter = "blocks", "Ledger"
-    texts = ("channel", "reason")
-    numbers = ("number", "transactions", "bytes", "cut_s", "agreed_s", "first_commit_s", "last_commit_s")
 
     def quantities(self, tables: Tables) -> Iterator[Quantity]:
         """What summary.csv says of blocks."""

@@ -29,7 +29,6 @@ class Conflicts(Subject):
     """Attempts at transactions that ended in a read conflict. They are shown with the transactions."""
 
     name = "conflicts"
-    texts = ("round", "client", "operation", "channel", "code", "key", "range_end", "changed_in")
 
 
 def name_read(code: str, key: str, range_end: str) -> str:

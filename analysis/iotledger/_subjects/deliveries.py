@@ -21,7 +21,7 @@ class Deliveries(Activity):
     """Messages from and to programmed devices, once for each subscriber. The balance counts their failures."""
 
     name, chapter = "deliveries", "Devices"
-    texts, numbers = ("group", "publisher", "subscriber", "outcome", "cause"), ("sent_s", "latency_s")
+    columns = ("group", "publisher", "subscriber", "outcome", "cause", "sent_s", "latency_s")
     has_only_times = True
     nouns, group, prefix, begin = "messages", "group", "{}.message", "sent_s"
     words, whom = ("group", "outcome"), "subscriber"

@@ -39,7 +39,7 @@ class Devices(Subject):
     """What the programs of devices recorded, in the columns that they named. See `named_quantities`."""
 
     name, chapter = "devices", "Devices"
-    texts = ("group",)
+    columns = ("group",)
     is_sampled = True
 
     def read(self, tables: Tables) -> pd.DataFrame:

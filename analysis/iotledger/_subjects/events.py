@@ -32,7 +32,6 @@ class Events(Subject):
     """Faults, attacks and what was detected."""
 
     name = "events"
-    texts, numbers = ("node", "event", "detail", *old_events.TEXTS), ("time_s", *old_events.NUMBERS)
 
     def read(self, tables: Tables) -> pd.DataFrame:
         """Adds `time` [s], which counts from when the load began."""

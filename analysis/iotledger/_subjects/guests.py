@@ -23,7 +23,6 @@ class Guests(Subject):
     """Connections of real programs."""
 
     name = "guests"
-    texts, numbers = ("protocol", "node", "server", "end"), ("from_program_bytes", "to_program_bytes")
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
         """Prints how many connections there were, how they ended, and their bytes; nothing without any."""

@@ -32,7 +32,6 @@ class Handshakes(Subject):
     """TLS handshakes that brokers completed, and clients that tried in vain."""
 
     name = "handshakes"
-    texts, numbers = ("kind", "client"), ("latency_s", "rx_bytes", "tx_bytes", "attempts")
 
     def quantities(self, tables: Tables) -> Iterator[Quantity]:
         """What summary.csv says of the handshakes of devices, and of those of each role."""

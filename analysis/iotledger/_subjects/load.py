@@ -34,7 +34,6 @@ class Load(Subject):
     """Samples of the busiest cores, links, disks and queues."""
 
     name = "load"
-    texts, numbers = ("kind", "role", "node", "queue"), ("begin_s", "time_s", "busy", "wait_s")
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
         """Names what was full, where anything was."""

@@ -40,8 +40,8 @@ class Operations(Activity):
     """Operations of key verification. That a key was found to be wrong is an answer, and attacks take no time."""
 
     name, chapter = "operations", "Key verification"
-    texts = ("operation", "source", "target", "outcome")
-    numbers = ("start_s", "end_s", "latency_s", *(f"{part}_s" for part in PARTS), "bytes")
+    columns = ("operation", "source", "target", "outcome", "start_s", "end_s", "latency_s", "bytes",
+               *(f"{part}_s" for part in PARTS))
     nouns, group, prefix, words, whom = "operations", "operation", "{}", ("operation", "outcome"), "source"
     succeeded = "came to an answer"
     work, workers = "operation", ("device", "broker")

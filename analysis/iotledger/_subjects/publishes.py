@@ -23,7 +23,7 @@ class Publishes(Activity):
     """Messages that programmed devices published, without those that were still under way at the end."""
 
     name, chapter = "publishes", "Devices"
-    texts, numbers = ("group", "node", "outcome"), ("start_s", "latency_s")
+    columns = ("group", "node", "outcome", "start_s", "latency_s")
     nouns, group, prefix = "published messages", "group", "{}.publish"
     words, whom = ("group", "outcome"), "node"
     good, bad, succeeded = "accepted", "refused or lost", "went through"

@@ -40,7 +40,7 @@ class Requests(Activity):
     """Requests for services of the platform."""
 
     name, chapter = "requests", "Platform"
-    texts, numbers = ("outcome", "code", "application"), ("start_s", *REQUEST_STEPS.values(), "latency_s")
+    columns = ("outcome", "code", "application", "start_s", *REQUEST_STEPS.values(), "latency_s")
     nouns, prefix, words, whom = "requests", "request", ("outcome", "code"), "application"
     good, bad, succeeded = "done", "not done", "were done"
     title = "requests for services, from the look into the registry to the fetched response"

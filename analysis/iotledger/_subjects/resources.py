@@ -52,8 +52,7 @@ class Resources(Subject):
     """Samples of what nodes used."""
 
     name = "resources"
-    texts = ("node", "role")
-    numbers = ("time_s", "cpu_util", "memory_bytes", "process_cpu_s", "measured_s",
+    columns = ("node", "role", "time_s", "cpu_util", "memory_bytes", "process_cpu_s", "measured_s",
                *(column for _, column in (*TOTALS, *JOULES)))
     is_sampled = True
 

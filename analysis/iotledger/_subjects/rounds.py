@@ -30,7 +30,6 @@ class Rounds(Subject):
     """Rounds of a ledger's workload, as Caliper reports them."""
 
     name, chapter = "caliper", "Ledger"
-    texts, numbers = COLUMNS[:1], COLUMNS[1:]
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
         """Prints Caliper's table, one row a round; of a sweep, one a point and round."""

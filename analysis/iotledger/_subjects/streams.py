@@ -28,8 +28,8 @@ class Streams(Activity):
     """Viewings of live streams; their latency is the start-up time."""
 
     name, chapter = "streams", "Platform"
-    texts = ("outcome", "detail", "viewer")
-    numbers = ("start_s", *STEPS.values(), "end_s", "latency_s", "behind_s", "stalls", "stalled_s", "bytes")
+    columns = ("outcome", "detail", "viewer", "start_s", *STEPS.values(), "end_s", "latency_s", "behind_s", "stalls",
+               "stalled_s", "bytes")
     is_sampled = False  # `viewers` needs all rows
     nouns, prefix, words, whom = "viewings", "stream", ("outcome", "detail"), "viewer"
     good, bad, succeeded = "seen to the end", "not seen to the end", "lasted until the viewer left"

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, Iterable, Iterator, Sequence
 
 import pandas as pd
 
+from .._base.described import TABLES
 from .._base.quantities import Quantity
 from .._figures.figures import spoken
 from .._figures.report_page import Card, Section
@@ -27,23 +28,25 @@ class Subject:
 
     name: str  # of its file, without .csv
     chapter = WHOLE_RUN  # its heading in a report that has several
-    texts: Sequence[str] = ()  # the columns that are read
-    numbers: Sequence[str] = ()
+    columns: Sequence[str] = ()  # that are read, if not all that its section describes
     is_sampled = False  # whether only a random part of a long table is kept; `measure` then sees all rows
     # Whether its numbers are all times. Up to 15 digits, which are 11 days, pandas' faster parser is exact too.
     has_only_times = False
 
     def read(self, tables: Tables) -> pd.DataFrame:
         """Its rows, as `tables.NAME` has them."""
-        return tables.read(self, self.texts, self.numbers)
+        types = {column: own[0] for column, own in TABLES[self.name]["columns"].items() if column != "run"}
+        columns = self.columns or types
+        return tables.read(self, [column for column in columns if types[column] == "text"],
+                           [column for column in columns if types[column] != "text"])
 
     def prepare(self, tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:
         """Adds columns to some rows that were just read, or leaves rows out."""
         return rows
 
     def is_needed(self, rows: pd.DataFrame) -> pd.Series[bool]:
-        """Which rows of a sampled table are always kept: one for each value of its first text."""
-        return ~rows.duplicated(["point", self.texts[0]])
+        """Which rows of a sampled table are always kept: one for each value of the first of `columns`."""
+        return ~rows.duplicated(["point", *self.columns[:1]])
 
     def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
         """The quantities that any part of the rows tells without the others."""

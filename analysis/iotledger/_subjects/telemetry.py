@@ -23,7 +23,7 @@ class Telemetry(Activity):
     """Messages between the nodes of `traffic`, once for each subscriber."""
 
     name, chapter = "telemetry", "Telemetry"
-    texts, numbers = ("outcome", "publisher", "cause"), ("sent_s", "latency_s", "to_broker_s", "in_broker_s")
+    columns = ("outcome", "publisher", "cause", "sent_s", "latency_s", "to_broker_s", "in_broker_s")
     has_only_times = True
     nouns, prefix, begin, whom = "messages", "telemetry", "sent_s", "publisher"
     ratio, good, bad, succeeded = "delivery", "delivered", "lost", "arrived"

@@ -37,9 +37,8 @@ class Transactions(Activity):
     """Transactions and queries of a ledger."""
 
     name, chapter = "transactions", "Ledger"
-    texts = ("round", "client", "operation", "kind", "code", "channel")
-    numbers = ("submit_s", "endorsed_s", "ordered_s", "committed_s", "end_s", "latency_s", "envelope_bytes", "block",
-               "attempt_s")
+    columns = ("round", "client", "operation", "kind", "code", "channel", "submit_s", "endorsed_s", "ordered_s",
+               "committed_s", "end_s", "latency_s", "envelope_bytes", "block", "attempt_s")
     nouns, group, prefix, begin, words, whom = NOUN, "round", "{}", "submit_s", ("round", "code"), "client"
     succeeded = "succeeded"
     work, workers = "transaction", ("client", "peer", "orderer")
