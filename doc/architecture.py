@@ -40,13 +40,15 @@ LAYERS = [
      "model/storage/ipfs": "object store", "model/storage/kafka": "message queue", "model/storage/rtmp": "live streams",
      "model/fabric/identity": "MSPs, signers",
      "model/fabric/ledger": "blocks and state", "model/fabric/raft": "consensus"},
-    {"model/transport": "TCP, TLS, gRPC", "model/fabric/wire": "messages as bytes",
+    {"model/transport/grpc": "gRPC, HTTP/2", "model/transport/flow": "message level"},
+    {"model/transport/tcp": "packet level", "model/transport/tls": "TLS", "model/transport/radio": "radio links"},
+    {"model/transport": "message channels", "model/fabric/wire": "messages as bytes",
      "model/crypto/calibration": "measures OpenSSL"},
     {"model/crypto": "keys, certificates, their cost"},
-    {"model/core": "hosts, processes, YAML"},
+    {"model/core": "hosts, processes", "model/core/text": "YAML, quantities"},
 ]
 # The language, and all that describes, reads or checks a section.
-READING = (r"helper/(scenario|sections|workload/)|model/core/scenario-|.*/configtx-|.*/released-defaults|"
+READING = (r"helper/(scenario|sections|workload/)|model/core/text/scenario-|.*/configtx-|.*/released-defaults|"
            r"helper/\w+/(.*-(keys|sections?|checks|spec)|policy-texts|host-placement|fabric-cost-profile)\.")
 # The packages of analysis/iotledger. A module imports only from its own and from earlier ones.
 PACKAGES = ["_base", "_store", "_figures", "_subjects", "_results", "_parts", "_runs", "_find", "_compare", "_serve",
@@ -117,6 +119,9 @@ def figures() -> dict[str, int]:
             "Python imports against the order of packages": len(imports_against_the_order()),
             "Python modules that parse an event's detail": sum(
                 bool(re.search(PARSING, path.read_text("utf-8"))) for path in PYTHON.rglob("*.py") if path.stem != "sequence"),
+            "files in helper/ that write cells themselves": sum(
+                ".Cell(" in text for name, text in texts.items() if name.startswith("helper/")),
+            "files directly in model/transport": len(list((ROOT / "model" / "transport").glob("*.*"))),
             "lines in helper/": count_lines("helper/")}
 
 

@@ -87,6 +87,8 @@ def test_the_structure_keeps_its_limits():
     assert figures["Python modules directly in the package"] <= 5
     assert figures["Python imports against the order of packages"] == 0
     assert figures["Python modules that parse an event's detail"] == 1
+    assert figures["files in helper/ that write cells themselves"] <= 2
+    assert figures["files directly in model/transport"] <= 10
 
 
 def test_the_language_and_the_run_name_no_section():
