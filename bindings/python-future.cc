@@ -29,7 +29,7 @@ namespace
 
 class WakeUp;
 
-/// iotledger._core.Future, from which the Future and the Task of analysis/iotledger/tasks.py
+/// iotledger._core.Future, from which the Future and the Task of iotledger/_parts/tasks.py
 /// derive.
 struct Future
 {

@@ -23,37 +23,37 @@ namespace ns3
 namespace iotledger
 {
 
-// One partition of a run that is cut. analysis/iotledger/partitions.py has the processes.
+// One partition of a run. iotledger/_runs/partitions.py has the processes.
 
 namespace
 {
 
 /**
- * Delivers the bags of the other partitions, and simulates a step.
+ * Delivers the batches of the other partitions, and simulates a step.
  *
- * @param until [ns] the end of the step @param bags by sender
+ * @param until [ns] the end of the step @param batches by sender
  * @return whether the run can go on; whether it waits for something here; when the next event is
- *         due and when the first new letter arrives [ns]; the bags, by receiver
+ *         due and when the first new event arrives [ns]; the batches, by receiver
  */
 std::tuple<bool, bool, int64_t, int64_t, std::vector<py::bytes>>
-AdvanceWindow(PythonRun& run, int64_t until, const std::vector<py::bytes>& bags)
+AdvanceStep(PythonRun& run, int64_t until, const std::vector<py::bytes>& batches)
 {
     auto* simulation = run.Use();
     if (!simulation || !simulation->GetNetwork().partition)
     {
         throw std::logic_error("this run is no partition, or it is over");
     }
-    auto& mail = simulation->GetNetwork().partition->GetMail();
-    for (uint32_t from = 0; from < bags.size(); ++from)
+    auto& exchange = simulation->GetNetwork().partition->GetExchange();
+    for (uint32_t from = 0; from < batches.size(); ++from)
     {
-        mail.Deliver(from, SharedBytes(std::string_view(bags[from])));
+        exchange.Deliver(from, SharedBytes(std::string_view(batches[from])));
     }
     const bool goesOn = simulation->Advance(NanoSeconds(until));
-    const int64_t arrival = mail.GetFirstArrival().GetNanoSeconds();
+    const int64_t arrival = exchange.GetFirstArrival().GetNanoSeconds();
     std::vector<py::bytes> posted;
-    for (const auto& bag : mail.Collect())
+    for (const auto& batch : exchange.Collect())
     {
-        posted.emplace_back(bag);
+        posted.emplace_back(batch);
     }
     return {goesOn,
             !simulation->GetAwaited().empty(),
@@ -68,14 +68,15 @@ void
 BindPartitions(py::module_& module, py::class_<PythonRun>& run)
 {
     module.def(
-        "cut",
+        "partitioning",
         [](const Scenario& scenario) {
-            const Cut cut(scenario.GetPoint());
-            return std::pair(cut.GetNames(), cut.GetWindow().GetNanoSeconds());
+            const Partitioning partitioning(scenario.GetPoint());
+            return std::pair(partitioning.GetNames(), partitioning.GetLookahead().GetNanoSeconds());
         },
         py::arg("scenario"),
         Locked(),
-        "The names of a scenario's partitions, and the window [ns]. Raises ScenarioError if it has "
+        "The names of a scenario's partitions, and the lookahead [ns]. Raises ScenarioError if it "
+        "has "
         "none.");
     module.def(
         "open_partition",
@@ -94,7 +95,7 @@ BindPartitions(py::module_& module, py::class_<PythonRun>& run)
         py::arg("run"),
         py::arg("out_dir"),
         py::arg("partition"));
-    run.def("advance_window", &AdvanceWindow, py::arg("until"), py::arg("bags"));
+    run.def("advance_step", &AdvanceStep, py::arg("until"), py::arg("batches"));
 }
 
 } // namespace iotledger

@@ -34,7 +34,7 @@ namespace iotledger
 {
 
 // The parts that users write in Python, as the library sees them. Each passes its calls on to an
-// object of Python, which analysis/iotledger/parts.py has made.
+// object of Python, which iotledger/_parts/parts.py has made.
 namespace
 {
 

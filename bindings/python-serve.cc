@@ -20,7 +20,7 @@ namespace ns3
 namespace iotledger
 {
 
-// The ports of a run that is served. analysis/iotledger/serving.py has the real sockets and the
+// The ports of a run that is served. iotledger/_serve/serving.py has the real sockets and the
 // real clock.
 
 namespace

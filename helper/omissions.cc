@@ -476,7 +476,7 @@ CheckCrashes(const ScenarioPoint& point, const Warn& warn)
     }
 }
 
-/// doc/fabric.rst
+/// doc/fabric-model.rst
 void
 CheckLedger(const ScenarioPoint& point, const Warn& warn)
 {

@@ -16,9 +16,10 @@ namespace iotledger
 {
 
 Partition::Partition(const ScenarioPoint& scenario, uint32_t own)
-    : m_cut(scenario),
+    : m_partitioning(scenario),
       m_own(own),
-      m_mail(static_cast<uint32_t>(m_cut.GetNames().size()), m_cut.GetWindow())
+      m_exchange(static_cast<uint32_t>(m_partitioning.GetNames().size()),
+                 m_partitioning.GetLookahead())
 {
 }
 
@@ -30,17 +31,17 @@ Partition::GetOwn() const
     return m_own;
 }
 
-PartitionMail&
-Partition::GetMail()
+PartitionExchange&
+Partition::GetExchange()
 {
-    return m_mail;
+    return m_exchange;
 }
 
 bool
 Partition::Place(uint32_t node, const std::string& name, uint32_t broker)
 {
     m_partitions.resize(std::max<std::size_t>(m_partitions.size(), node + 1));
-    m_partitions[node] = static_cast<uint8_t>(m_cut.Find(name, broker));
+    m_partitions[node] = static_cast<uint8_t>(m_partitioning.Find(name, broker));
     return m_partitions[node] == m_own;
 }
 
@@ -53,7 +54,7 @@ Partition::Find(uint32_t node) const
 void
 Partition::Connect(Ptr<FlowTransport> transport)
 {
-    m_border = std::make_unique<FlowBorder>(transport, m_mail, m_own, m_partitions);
+    m_border = std::make_unique<FlowBorder>(transport, m_exchange, m_own, m_partitions);
 }
 
 } // namespace iotledger

@@ -7,8 +7,8 @@
 #ifndef PARTITION_H
 #define PARTITION_H
 
-#include "ns3/cut.h"
-#include "ns3/partition-mail.h"
+#include "ns3/partition-exchange.h"
+#include "ns3/partitioning.h"
 #include "ns3/ptr.h"
 
 #include <cstdint>
@@ -26,7 +26,7 @@ class FlowTransport;
 
 /**
  * @ingroup iot-ledger
- * @brief The partition of a Cut that this process simulates.
+ * @brief The partition of a Partitioning that this process simulates.
  *
  * It has machines, programs, connections and results of its own nodes. Of the others it has the
  * names and links.
@@ -39,7 +39,7 @@ class Partition
     ~Partition();
 
     uint32_t GetOwn() const;
-    PartitionMail& GetMail();
+    PartitionExchange& GetExchange();
 
     /// Notes in which partition a node is. @param node its id @return whether that is this one
     bool Place(uint32_t node, const std::string& name, uint32_t broker);
@@ -50,9 +50,9 @@ class Partition
     void Connect(Ptr<FlowTransport> transport);
 
   private:
-    Cut m_cut;
+    Partitioning m_partitioning;
     uint32_t m_own;
-    PartitionMail m_mail;
+    PartitionExchange m_exchange;
     std::vector<uint8_t> m_partitions; //!< by node
     std::unique_ptr<FlowBorder> m_border;
 };

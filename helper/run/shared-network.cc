@@ -157,7 +157,7 @@ SharedNetwork::SharedNetwork(const ScenarioPoint& said,
       resources(CreateObject<ResourceRecorder>()),
       events(number),
       faults(said.GetNodeFaults(), nodes, events),
-      waits(std::make_shared<TimeoutWaits>(*resources, partition ? &partition->GetMail() : nullptr))
+      waits(std::make_shared<TimeoutWaits>(*resources, partition ? &partition->GetExchange() : nullptr))
 {
     topology->SetLinkAdjuster(MakeLinkAdjuster(*this));
     topology->SetFlowNetwork(flows, MakePacketFilter(scenario));

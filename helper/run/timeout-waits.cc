@@ -7,7 +7,7 @@
 #include "timeout-waits.h"
 
 #include "ns3/node-list.h"
-#include "ns3/partition-mail.h"
+#include "ns3/partition-exchange.h"
 #include "ns3/resource-recorder.h"
 #include "ns3/simulator.h"
 
@@ -35,7 +35,7 @@ AddUp(const std::vector<std::function<uint32_t()>>& counts)
 
 } // namespace
 
-TimeoutWaits::TimeoutWaits(ResourceRecorder& resources, PartitionMail* mail)
+TimeoutWaits::TimeoutWaits(ResourceRecorder& resources, PartitionExchange* mail)
     : m_resources(resources)
 {
     if (mail)

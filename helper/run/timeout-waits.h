@@ -21,7 +21,7 @@ namespace ns3
 namespace iotledger
 {
 
-class PartitionMail;
+class PartitionExchange;
 class ResourceRecorder;
 
 /**
@@ -41,7 +41,7 @@ class TimeoutWaits
 {
   public:
     /// @param mail null: the run has no partitions. Both must outlive this
-    TimeoutWaits(ResourceRecorder& resources, PartitionMail* mail);
+    TimeoutWaits(ResourceRecorder& resources, PartitionExchange* mail);
 
     /// Adds a count of unfinished work, waiting or not. Each waiter is counted once in all of them.
     void AddWork(std::function<uint32_t()> count);

@@ -33,7 +33,7 @@ struct SharedNetwork;
  * What programs do comes from Feed while they are served, and otherwise from `serve.recording`.
  * Either way it happens after all other events of its nanosecond, so that a replay has the events
  * in the same order. Whoever serves has the real sockets and the real clock:
- * analysis/iotledger/serving.py. Other parts say where the ports lead.
+ * iotledger/_serve/serving.py. Other parts say where the ports lead.
  */
 class ServePart : public SimulationPart
 {

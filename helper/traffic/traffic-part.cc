@@ -87,8 +87,8 @@ TrafficPart::Install(int64_t stream)
     }
     if (m_network.partition)
     {
-        m_mail.emplace(
-            m_network.partition->GetMail(),
+        m_exchange.emplace(
+            m_network.partition->GetExchange(),
             m_recorder,
             [this] { StartPublishing(); },
             [this] { HandleReceived(); });
@@ -124,7 +124,7 @@ void
 TrafficPart::Start(std::function<void()> ended)
 {
     m_ended = std::move(ended);
-    if (m_mail && m_absent.empty())
+    if (m_exchange && m_absent.empty())
     {
         EndConnecting();
     }
@@ -227,7 +227,7 @@ TrafficPart::InstallSubscriber(const Environment& environment, const SubscriberG
     }
     const std::size_t number = m_recorder.AddReceiver({environment.name, group.topics, group.qos});
     m_absent[environment.name].forget = [this, number] {
-        m_mail ? m_mail->GiveUpReceiver(number) : m_recorder.GiveUpReceiver(number);
+        m_exchange ? m_exchange->GiveUpReceiver(number) : m_recorder.GiveUpReceiver(number);
     };
     if (m_outages)
     {
@@ -401,7 +401,7 @@ void
 TrafficPart::EndConnecting()
 {
     m_phase = Phase::WAITING;
-    m_mail ? m_mail->SayReady() : StartPublishing();
+    m_exchange ? m_exchange->SayReady() : StartPublishing();
 }
 
 void

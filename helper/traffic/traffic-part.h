@@ -11,7 +11,7 @@
 #include "ns3/progress-watchdog.h"
 #include "ns3/shared-network.h"
 #include "ns3/simulation-part.h"
-#include "ns3/telemetry-mail.h"
+#include "ns3/telemetry-exchange.h"
 #include "ns3/telemetry-outages.h"
 #include "ns3/telemetry-publisher.h"
 #include "ns3/telemetry-recorder.h"
@@ -102,7 +102,7 @@ class TrafficPart : public SimulationPart
     Ptr<UniformRandomVariable> m_startDraw;
     TelemetryRecorder m_recorder;
     std::optional<TelemetryOutages> m_outages; //!< only if the scenario has faults of nodes
-    std::optional<TelemetryMail> m_mail;       //!< only if the run is cut
+    std::optional<TelemetryExchange> m_exchange;       //!< only in a partition
     ProgressWatchdog m_watchdog;
     Phase m_phase{Phase::CONNECTING};
     std::map<std::string, Absent> m_absent; //!< nodes that are not ready and are waited for

@@ -29,8 +29,8 @@ class Step(NamedTuple):
     goes_on: bool  # `timeLimit` is not over
     is_waiting: bool  # for something of its own
     due: int  # when its next event happens [ns]
-    arrival: int  # of its first letter [ns]
-    bags: list[bytes]  # of letters, by receiver
+    arrival: int  # of its first event [ns]
+    batches: list[bytes]  # of events, by receiver
 
 
 class Processes:
@@ -38,7 +38,7 @@ class Processes:
 
     def __init__(self, scenario: _core.Scenario, run: int, folders: Mapping[int, Path], cores: int):
         """@param folders for the tables, by partition @param cores how many of the processes work at a time"""
-        self._names = _core.cut(scenario)[0]
+        self._names = _core.partitioning(scenario)[0]
         self._pipes: dict[int, Connection] = {}
         self._ids: dict[int, int] = {}
         self._orders: dict[int, deque[bytes]] = {partition: deque() for partition in folders}  # not sent yet
@@ -61,10 +61,10 @@ class Processes:
             os.close(end)
         self._partitions = {pipe.fileno(): partition for partition, pipe in self._pipes.items()}
 
-    def order(self, until: int, bags: Mapping[int, list[bytes]]) -> None:
-        """Has one more step simulated. @param until [ns] @param bags by receiver and sender"""
+    def order(self, until: int, batches: Mapping[int, list[bytes]]) -> None:
+        """Has one more step simulated. @param until [ns] @param batches by receiver and sender"""
         for partition, orders in self._orders.items():
-            orders.append(marshal.dumps((until, bags.get(partition, []))))
+            orders.append(marshal.dumps((until, batches.get(partition, []))))
 
     def collect(self) -> dict[int, Step]:
         """Waits for the end of the oldest step."""
@@ -132,7 +132,7 @@ def _serve(scenario: _core.Scenario, number: int, folder: Path, partition: int, 
             if not run:  # setting up takes a core, too
                 run = _core.open_partition(scenario, number, str(folder), partition)
                 run.start()
-            pipe.send_bytes(marshal.dumps(run.advance_window(*order) if order else {
+            pipe.send_bytes(marshal.dumps(run.advance_step(*order) if order else {
                 **run.finish(), "cpu_seconds": time.process_time(), "peak_rss_bytes": manifest.peak_rss_bytes()}))
     except MemoryError:
         print("this machine's memory is too small for it", file=sys.stderr)

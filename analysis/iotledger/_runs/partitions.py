@@ -1,9 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""One run on several cores or machines: its partitions simulate a step each, exchange their letters, and go on.
+"""One run on several cores or machines: its partitions simulate a step each, exchange their remote events, and go on.
 
-The scenario decides what the partitions are and how long a window is. So neither the number of cores nor that of
+The scenario decides what the partitions are and how long the lookahead is. So neither the number of cores nor that of
 machines changes a result.
 """
 
@@ -56,11 +56,11 @@ def run(scenario_file: str, number: int, out: Path, cores: int, ranks: Ranks) ->
     @param cores how many partitions simulate at a time on each rank
     """
     scenario = _core.Scenario.load(scenario_file)
-    names, window = _core.cut(scenario)
+    names, lookahead = _core.partitioning(scenario)
     folders = [out / f".partition{partition}" for partition in range(len(names))]
     own = {partition: folders[partition] for partition in range(ranks.own, len(names), ranks.size)}
     with Processes(scenario, number, own, cores) as processes:
-        _simulate(processes, len(names), window, ranks)
+        _simulate(processes, len(names), lookahead, ranks)
         told = ranks.exchange([processes.finish()] * ranks.size)
     if ranks.own > 0:
         return None
@@ -70,21 +70,21 @@ def run(scenario_file: str, number: int, out: Path, cores: int, ranks: Ranks) ->
     return _sum_up({name: told[partition % ranks.size][partition] for partition, name in enumerate(names)})
 
 
-def _simulate(processes: Processes, count: int, window: int, ranks: Ranks) -> None:
+def _simulate(processes: Processes, count: int, lookahead: int, ranks: Ranks) -> None:
     """Goes on until no partition waits for anything. Times in which nothing happens are skipped.
 
-    A step is half a window, so its letters are needed only by the step after the next. A core that has nothing left of
+    A step is half a lookahead, so its events are needed only by the step after the next. A core that has nothing left of
     one step goes on with the next, instead of waiting for the slowest partition.
     """
     global _latest
-    half = (window + 1) // 2
-    for until in half, window:
+    half = (lookahead + 1) // 2
+    for until in half, lookahead:
         processes.order(until, {})
-    earlier = _NEVER  # arrival of the first letter of the step before
+    earlier = _NEVER  # arrival of the first event of the step before
     while True:
         ended = processes.collect()
         told = ranks.exchange([
-            {sender: own._replace(bags=own.bags[rank::ranks.size]) for sender, own in ended.items()}
+            {sender: own._replace(batches=own.batches[rank::ranks.size]) for sender, own in ended.items()}
             for rank in range(ranks.size)])
         steps = [told[sender % ranks.size][sender] for sender in range(count)]
         _latest = until
@@ -92,8 +92,8 @@ def _simulate(processes: Processes, count: int, window: int, ranks: Ranks) -> No
             return
         arrival = min(own.arrival for own in steps)
         due = min(earlier, arrival, *(own.due for own in steps))  # nothing is posted sooner from now on
-        until, earlier = min(max(until, due) + half, due + window), arrival
-        processes.order(until, {receiver: [own.bags[receiver // ranks.size] for own in steps] for receiver in ended})
+        until, earlier = min(max(until, due) + half, due + lookahead), arrival
+        processes.order(until, {receiver: [own.batches[receiver // ranks.size] for own in steps] for receiver in ended})
 
 
 def _sum_up(partitions: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:

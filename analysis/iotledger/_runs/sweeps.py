@@ -137,7 +137,7 @@ def make_plan(scenario: Any, out: str | Path,
 def _check_cut(scenario: Any) -> None:
     from .. import _core
 
-    _core.cut(scenario)
+    _core.partitioning(scenario)
 
 
 def plan_points(points: list[Point], repetitions: int, out: Path, scenario_yaml: str = "",

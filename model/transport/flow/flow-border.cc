@@ -30,7 +30,7 @@ class FlowBorder::StandIn : public FlowChannel
     FlowBorder* border{nullptr}; //!< null: it has gone
     uint64_t connection{0};
     Ptr<FlowChannel> asking; //!< the client that is here, until it has an answer
-    Time lastBrought;        //!< when the latest letter is handed to the end that is here
+    Time lastBrought;        //!< when the latest event is handed to the end that is here
 
   private:
     void Receive(const Messages& messages) override
@@ -43,15 +43,15 @@ class FlowBorder::StandIn : public FlowChannel
 };
 
 FlowBorder::FlowBorder(Ptr<FlowTransport> transport,
-                       PartitionMail& mail,
+                       PartitionExchange& exchange,
                        uint32_t own,
                        std::vector<uint8_t> partitions)
     : m_transport(transport),
       m_network(*transport->m_settings->network),
       m_partitions(std::move(partitions)),
-      m_post(
-          mail.AddKind<Letter>([this](uint32_t from, const Letter& letter, const auto& messages) {
-              Read(from, letter, messages);
+      m_post(exchange.AddKind<RemoteEvent>(
+          [this](uint32_t from, const RemoteEvent& event, const auto& messages) {
+              Read(from, event, messages);
           })),
       m_nextConnection(uint64_t{own} << CONNECTION_BITS)
 {
@@ -59,7 +59,7 @@ FlowBorder::FlowBorder(Ptr<FlowTransport> transport,
     {
         if (m_partitions[node] != own)
         {
-            m_network.SetElsewhere(node, mail.GetWindow());
+            m_network.SetElsewhere(node, exchange.GetLookahead());
         }
     }
     m_transport->m_askElsewhere = [this](Ptr<FlowChannel> client, uint16_t port, uint32_t attempt) {
@@ -100,55 +100,59 @@ FlowBorder::AddStandIn(uint64_t connection, uint32_t node, uint32_t own)
 }
 
 void
-FlowBorder::Post(const StandIn& standIn, Letter letter, const PartitionMail::Enclosures& messages)
+FlowBorder::Post(const StandIn& standIn,
+                 RemoteEvent event,
+                 const PartitionExchange::Payloads& messages)
 {
-    letter.from = standIn.m_route.to;
-    letter.to = standIn.m_route.from;
-    letter.connection = standIn.connection;
-    letter.traffic = m_network.GetTraffic(letter.to);
-    m_network.AddTraffic(letter.to, {-letter.traffic.sent, -letter.traffic.received});
-    m_post(m_partitions[letter.to], letter, messages);
+    event.from = standIn.m_route.to;
+    event.to = standIn.m_route.from;
+    event.connection = standIn.connection;
+    event.traffic = m_network.GetTraffic(event.to);
+    m_network.AddTraffic(event.to, {-event.traffic.sent, -event.traffic.received});
+    m_post(m_partitions[event.to], event, messages);
 }
 
 void
-FlowBorder::Read(uint32_t from, const Letter& letter, const PartitionMail::Enclosures& messages)
+FlowBorder::Read(uint32_t from,
+                 const RemoteEvent& event,
+                 const PartitionExchange::Payloads& messages)
 {
-    m_network.AddTraffic(letter.to, letter.traffic);
-    if (letter.kind == Kind::ASKED)
+    m_network.AddTraffic(event.to, event.traffic);
+    if (event.kind == Kind::ASKED)
     {
-        Answer(letter);
+        Answer(event);
         return;
     }
-    const auto found = m_standIns.find(letter.connection);
+    const auto found = m_standIns.find(event.connection);
     if (found == m_standIns.end())
     {
         return; // the end that is here has ended, and has said so
     }
     StandIn& standIn = *found->second;
     const Ptr<StandIn> alive(&standIn); // it may end
-    if (letter.kind == Kind::CONNECTED)
+    if (event.kind == Kind::CONNECTED)
     {
         Connect(standIn);
     }
-    else if (letter.kind == Kind::MESSAGES)
+    else if (event.kind == Kind::MESSAGES)
     {
         Bring(from, standIn, messages);
     }
     else
     {
-        End(standIn, letter.reason);
+        End(standIn, event.reason);
     }
 }
 
 /// Has a stand-in of the client ask the server, again if the server drops its SYN.
 void
-FlowBorder::Answer(const Letter& letter)
+FlowBorder::Answer(const RemoteEvent& event)
 {
-    const auto client = AddStandIn(letter.connection, letter.from, letter.to);
+    const auto client = AddStandIn(event.connection, event.from, event.to);
     client->SetConnectedCallback(
         [this, connected = PeekPointer(client)] { Post(*connected, {Kind::CONNECTED}); });
-    const Time way = m_network.GetLatency(letter.from, letter.to, FlowChannel::HEADERS);
-    m_transport->Answer(client, letter.port, letter.attempt, Simulator::Now() - way);
+    const Time way = m_network.GetLatency(event.from, event.to, FlowChannel::HEADERS);
+    m_transport->Answer(client, event.port, event.attempt, Simulator::Now() - way);
 }
 
 void
@@ -167,7 +171,7 @@ FlowBorder::Connect(StandIn& standIn)
 
 /// @param from the partition that has sent the messages
 void
-FlowBorder::Bring(uint32_t from, StandIn& standIn, const PartitionMail::Enclosures& messages)
+FlowBorder::Bring(uint32_t from, StandIn& standIn, const PartitionExchange::Payloads& messages)
 {
     const Ptr<FlowChannel> end(standIn.m_other);
     if (!end)

@@ -9,7 +9,7 @@
 
 #include "ns3/flow-channel.h"
 #include "ns3/flow-transport.h"
-#include "ns3/partition-mail.h"
+#include "ns3/partition-exchange.h"
 
 #include <cstdint>
 #include <unordered_map>
@@ -25,8 +25,8 @@ namespace iotledger
  * @brief Connections of a FlowTransport with nodes that other partitions simulate.
  *
  * The other end of such a connection has a stand-in here. The own end works out what TCP does as
- * always, but the stand-in gets everything one window early (FlowNetwork::SetElsewhere) and posts
- * it. So it reaches the true end when it would have in one process.
+ * always, but the stand-in gets everything one lookahead early (FlowNetwork::SetElsewhere) and
+ * posts it. So it reaches the true end when it would have in one process.
  *
  * The sender's partition knows only its own traffic on the link to the receiver. The receiver's
  * partition adds the wait for that of the others. The sender's TCP does not learn of this wait, nor
@@ -37,7 +37,7 @@ class FlowBorder
   public:
     /// @param own number of this partition @param partitions of the nodes, by their ids
     FlowBorder(Ptr<FlowTransport> transport,
-               PartitionMail& mail,
+               PartitionExchange& exchange,
                uint32_t own,
                std::vector<uint8_t> partitions);
     FlowBorder(const FlowBorder&) = delete;
@@ -55,7 +55,7 @@ class FlowBorder
         ENDED,
     };
 
-    struct Letter
+    struct RemoteEvent
     {
         Kind kind;
         MessageChannel::CloseReason reason{}; //!< of ENDED
@@ -73,18 +73,18 @@ class FlowBorder
     Ptr<StandIn> AddStandIn(uint64_t connection, uint32_t node, uint32_t own);
 
     void Post(const StandIn& standIn,
-              Letter letter,
-              const PartitionMail::Enclosures& messages = {});
-    void Read(uint32_t from, const Letter& letter, const PartitionMail::Enclosures& messages);
-    void Answer(const Letter& letter);
+              RemoteEvent event,
+              const PartitionExchange::Payloads& messages = {});
+    void Read(uint32_t from, const RemoteEvent& event, const PartitionExchange::Payloads& messages);
+    void Answer(const RemoteEvent& event);
     void Connect(StandIn& standIn);
-    void Bring(uint32_t from, StandIn& standIn, const PartitionMail::Enclosures& messages);
+    void Bring(uint32_t from, StandIn& standIn, const PartitionExchange::Payloads& messages);
     void End(StandIn& standIn, MessageChannel::CloseReason reason);
 
     Ptr<FlowTransport> m_transport;
     FlowNetwork& m_network;
     std::vector<uint8_t> m_partitions;
-    PartitionMail::Handler<Letter> m_post;
+    PartitionExchange::Handler<RemoteEvent> m_post;
     uint64_t m_nextConnection;
     std::unordered_map<uint64_t, Ptr<StandIn>> m_standIns; //!< by connection
     /// By partition and node: when the link to the node would be free, had it nothing else to

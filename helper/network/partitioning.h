@@ -4,8 +4,8 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
-#ifndef CUT_H
-#define CUT_H
+#ifndef PARTITIONING_H
+#define PARTITIONING_H
 
 #include "ns3/network-section.h"
 #include "ns3/nstime.h"
@@ -26,34 +26,35 @@ namespace iotledger
  * With sites, each is a partition. Without, each broker is one, together with its clients. The
  * scenario alone decides, so that the results do not depend on the number of cores.
  */
-class Cut
+class Partitioning
 {
   public:
     /// More sites or brokers share partitions in turn, as each partition has a process.
     static constexpr uint32_t MOST_PARTITIONS = 64;
 
-    /// @param scenario must outlive this @throws ScenarioError that says why it cannot be cut
-    explicit Cut(const ScenarioPoint& scenario);
+    /// @param scenario must outlive this @throws ScenarioError that says why it cannot be
+    /// partitioned
+    explicit Partitioning(const ScenarioPoint& scenario);
 
     /// @return of each partition, the name of its first site or broker.
     const std::vector<std::string>& GetNames() const;
 
-    Time GetWindow() const; //!< @return the shortest delay from one partition to another
+    Time GetLookahead() const; //!< @return the shortest delay from one partition to another
 
     /// @return the partition of a node. @param broker which one it is or connects to, from 0
     uint32_t Find(const std::string& node, uint32_t broker) const;
 
   private:
-    void CutBetweenSites(const ScenarioPoint& scenario);
-    void CutBetweenBrokers(const ScenarioPoint& scenario);
+    void DivideBetweenSites(const ScenarioPoint& scenario);
+    void DivideBetweenBrokers(const ScenarioPoint& scenario);
 
     const NetworkSettings& m_network;
     bool m_hasSites;
     std::vector<std::string> m_names;
-    Time m_window{Time::Max()};
+    Time m_lookahead{Time::Max()};
 };
 
 } // namespace iotledger
 } // namespace ns3
 
-#endif // CUT_H
+#endif // PARTITIONING_H

@@ -4,10 +4,10 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
-#ifndef TELEMETRY_MAIL_H
-#define TELEMETRY_MAIL_H
+#ifndef TELEMETRY_EXCHANGE_H
+#define TELEMETRY_EXCHANGE_H
 
-#include "ns3/partition-mail.h"
+#include "ns3/partition-exchange.h"
 #include "ns3/telemetry-recorder.h"
 
 #include <cstdint>
@@ -24,19 +24,19 @@ namespace iotledger
  * @brief What the partitions of a run tell each other of telemetry.
  *
  * The partition of a publisher has the rows of its messages, and hears where the others have seen
- * them. All begin to publish at the same time: one window after the last of them is ready.
+ * them. All begin to publish at the same time: one lookahead after the last of them is ready.
  */
-class TelemetryMail
+class TelemetryExchange
 {
   public:
     /// @param allReady is called when publishing is to begin
     /// @param received is called when a message that was awaited here has arrived elsewhere
-    TelemetryMail(PartitionMail& mail,
-                  TelemetryRecorder& recorder,
-                  std::function<void()> allReady,
-                  std::function<void()> received);
-    TelemetryMail(const TelemetryMail&) = delete;
-    TelemetryMail& operator=(const TelemetryMail&) = delete;
+    TelemetryExchange(PartitionExchange& exchange,
+                      TelemetryRecorder& recorder,
+                      std::function<void()> allReady,
+                      std::function<void()> received);
+    TelemetryExchange(const TelemetryExchange&) = delete;
+    TelemetryExchange& operator=(const TelemetryExchange&) = delete;
 
     void GiveUpReceiver(
         std::size_t receiver) const; //!< in all partitions @param receiver its number
@@ -47,11 +47,11 @@ class TelemetryMail
 
     uint32_t m_count;    //!< of partitions
     uint32_t m_ready{0}; //!< how many of them have said so
-    /// The letter is a receiver that is given up; nothing: the partition is ready.
-    PartitionMail::Handler<std::optional<std::size_t>> m_tell;
+    /// The event is a receiver that is given up; nothing: the partition is ready.
+    PartitionExchange::Handler<std::optional<std::size_t>> m_tell;
 };
 
 } // namespace iotledger
 } // namespace ns3
 
-#endif // TELEMETRY_MAIL_H
+#endif // TELEMETRY_EXCHANGE_H

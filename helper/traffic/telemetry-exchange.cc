@@ -4,20 +4,20 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
-#include "telemetry-mail.h"
+#include "telemetry-exchange.h"
 
 namespace ns3
 {
 namespace iotledger
 {
 
-TelemetryMail::TelemetryMail(PartitionMail& mail,
-                             TelemetryRecorder& recorder,
-                             std::function<void()> allReady,
-                             std::function<void()> received)
-    : m_count(mail.GetCount())
+TelemetryExchange::TelemetryExchange(PartitionExchange& exchange,
+                                     TelemetryRecorder& recorder,
+                                     std::function<void()> allReady,
+                                     std::function<void()> received)
+    : m_count(exchange.GetCount())
 {
-    m_tell = mail.AddKind<std::optional<std::size_t>>(
+    m_tell = exchange.AddKind<std::optional<std::size_t>>(
         [this, &recorder, allReady = std::move(allReady)](uint32_t,
                                                           const auto& givenUp,
                                                           const auto&) {
@@ -32,7 +32,7 @@ TelemetryMail::TelemetryMail(PartitionMail& mail,
         });
 
     using Sighting = TelemetryRecorder::Sighting;
-    const auto post = mail.AddKind<Sighting>(
+    const auto post = exchange.AddKind<Sighting>(
         [&recorder,
          received = std::move(received)](uint32_t, const Sighting& sighting, const auto&) {
             if (recorder.Add(sighting))
@@ -45,19 +45,19 @@ TelemetryMail::TelemetryMail(PartitionMail& mail,
 }
 
 void
-TelemetryMail::GiveUpReceiver(std::size_t receiver) const
+TelemetryExchange::GiveUpReceiver(std::size_t receiver) const
 {
     TellAll(receiver);
 }
 
 void
-TelemetryMail::SayReady() const
+TelemetryExchange::SayReady() const
 {
     TellAll(std::nullopt);
 }
 
 void
-TelemetryMail::TellAll(const std::optional<std::size_t>& givenUp) const
+TelemetryExchange::TellAll(const std::optional<std::size_t>& givenUp) const
 {
     for (uint32_t partition = 0; partition < m_count; ++partition)
     {

@@ -4,7 +4,7 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
-#include "cut.h"
+#include "partitioning.h"
 
 #include "ns3/access-links.h"
 #include "ns3/scenario-point.h"
@@ -20,15 +20,15 @@ namespace iotledger
 namespace
 {
 
-/// Refuses a key, as the scenario cannot be cut with it.
+/// Refuses a key, as the scenario cannot be partitioned with it.
 [[noreturn]] void
-RefuseCut(const ScenarioPoint& scenario,
+RefuseKey(const ScenarioPoint& scenario,
           const std::string& key,
           const std::string& expected,
           const std::string& why,
           const std::optional<std::string>& got = {})
 {
-    scenario.Refuse(key, expected + " for a run on several cores", got, why);
+    scenario.RefuseKey(key, expected + " for a run on several cores", got, why);
 }
 
 /// Refuses what has one state for nodes of all partitions.
@@ -40,7 +40,7 @@ CheckSeparable(const ScenarioPoint& scenario)
         const auto& name = section->name;
         if (scenario.FindWritten(name) && !section->canBeCut)
         {
-            RefuseCut(scenario,
+            RefuseKey(scenario,
                       name,
                       "only the section traffic",
                       "this one follows each operation over all nodes in one process",
@@ -49,7 +49,7 @@ CheckSeparable(const ScenarioPoint& scenario)
     }
     if (!scenario.GetNodeFaults().empty())
     {
-        RefuseCut(scenario,
+        RefuseKey(scenario,
                   "faults",
                   "no faults",
                   "what an outage costs is counted over all nodes in one process",
@@ -66,7 +66,7 @@ CheckSeparable(const ScenarioPoint& scenario)
     if (HasFidelity(scenario, "packet"))
     {
         const bool isGeneral = scenario.GetText("network.fidelity") == "packet";
-        RefuseCut(scenario,
+        RefuseKey(scenario,
                   isGeneral ? "network.fidelity" : "network.links",
                   "the fidelity message",
                   "partitions exchange whole messages",
@@ -74,13 +74,13 @@ CheckSeparable(const ScenarioPoint& scenario)
     }
     if (scenario.GetFlag("results.handshakes"))
     {
-        RefuseCut(scenario, "results.handshakes", "false", "each row has times of both ends");
+        RefuseKey(scenario, "results.handshakes", "false", "each row has times of both ends");
     }
     for (const auto& host : scenario.Get<NetworkSettings>().hosts)
     {
         if (host.shared)
         {
-            RefuseCut(scenario,
+            RefuseKey(scenario,
                       "hosts." + host.name + ".shared",
                       "false",
                       "nodes of several partitions cannot share a machine");
@@ -90,40 +90,40 @@ CheckSeparable(const ScenarioPoint& scenario)
 
 } // namespace
 
-Cut::Cut(const ScenarioPoint& scenario)
+Partitioning::Partitioning(const ScenarioPoint& scenario)
     : m_network(scenario.Get<NetworkSettings>()),
       m_hasSites(scenario.GetText("network.topology.type") == "sites")
 {
     CheckSeparable(scenario);
-    m_hasSites ? CutBetweenSites(scenario) : CutBetweenBrokers(scenario);
+    m_hasSites ? DivideBetweenSites(scenario) : DivideBetweenBrokers(scenario);
     m_names.resize(std::min<std::size_t>(m_names.size(), MOST_PARTITIONS));
 }
 
 const std::vector<std::string>&
-Cut::GetNames() const
+Partitioning::GetNames() const
 {
     return m_names;
 }
 
 Time
-Cut::GetWindow() const
+Partitioning::GetLookahead() const
 {
-    return m_window;
+    return m_lookahead;
 }
 
 uint32_t
-Cut::Find(const std::string& node, uint32_t broker) const
+Partitioning::Find(const std::string& node, uint32_t broker) const
 {
     return (m_hasSites ? FindSite(m_network.sites, node).value() : broker) % MOST_PARTITIONS;
 }
 
 void
-Cut::CutBetweenSites(const ScenarioPoint& scenario)
+Partitioning::DivideBetweenSites(const ScenarioPoint& scenario)
 {
     const auto& sites = m_network.sites;
     if (sites.size() < 2)
     {
-        RefuseCut(scenario,
+        RefuseKey(scenario,
                   "network.topology.sites",
                   "two sites or more",
                   "each gets a process",
@@ -131,7 +131,7 @@ Cut::CutBetweenSites(const ScenarioPoint& scenario)
     }
     if (AccessLinks(scenario, 0).HasRadios())
     {
-        RefuseCut(scenario,
+        RefuseKey(scenario,
                   scenario.FindWritten("network.links") ? "network.links" : "network.link",
                   "no radios at sites",
                   "a sender cannot know whether a radio at another site sleeps; the clients of "
@@ -143,11 +143,12 @@ Cut::CutBetweenSites(const ScenarioPoint& scenario)
         m_names.push_back(sites[a].name);
         for (std::size_t b = 0; b < a; ++b)
         {
-            m_window = std::min(m_window,
-                                m_network.delays[a][b] + scenario.GetTime("network.trunk.delay"));
-            if (m_window.IsZero())
+            m_lookahead =
+                std::min(m_lookahead,
+                         m_network.delays[a][b] + scenario.GetTime("network.trunk.delay"));
+            if (m_lookahead.IsZero())
             {
-                RefuseCut(scenario,
+                RefuseKey(scenario,
                           "network.topology.delays",
                           "a delay between " + sites[b].name + " and " + sites[a].name,
                           "sites simulate on their own for as long as a message takes",
@@ -158,19 +159,19 @@ Cut::CutBetweenSites(const ScenarioPoint& scenario)
 }
 
 void
-Cut::CutBetweenBrokers(const ScenarioPoint& scenario)
+Partitioning::DivideBetweenBrokers(const ScenarioPoint& scenario)
 {
     const uint64_t bridged = scenario.GetCount("mqtt.bridgedBrokers");
     if (bridged == 0)
     {
-        RefuseCut(scenario,
+        RefuseKey(scenario,
                   "mqtt.bridgedBrokers",
                   "bridged brokers, or a topology of sites,",
                   "each gets a process");
     }
     if (scenario.GetText("network.topology.type") != "star")
     {
-        RefuseCut(scenario,
+        RefuseKey(scenario,
                   "network.topology.type",
                   "star or sites",
                   "the clients of all brokers share the trunks of a tree");
@@ -184,7 +185,7 @@ Cut::CutBetweenBrokers(const ScenarioPoint& scenario)
         links.Adjust(number, m_names.back(), true, link);
         if (link.radio)
         {
-            RefuseCut(scenario,
+            RefuseKey(scenario,
                       "network.links",
                       "no radio at a broker",
                       "another broker cannot know whether it sleeps",
@@ -196,12 +197,12 @@ Cut::CutBetweenBrokers(const ScenarioPoint& scenario)
         }
         else
         {
-            m_window = std::min(m_window, first + link.delay);
+            m_lookahead = std::min(m_lookahead, first + link.delay);
         }
     }
-    if (m_window.IsZero())
+    if (m_lookahead.IsZero())
     {
-        RefuseCut(scenario,
+        RefuseKey(scenario,
                   "network.trunk.delay",
                   "a delay between the brokers",
                   "they simulate on their own for as long as a message takes");
