@@ -28,7 +28,7 @@ RefuseKey(const ScenarioPoint& scenario,
           const std::string& why,
           const std::optional<std::string>& got = {})
 {
-    scenario.RefuseKey(key, expected + " for a run on several cores", got, why);
+    scenario.Refuse(key, expected + " for a run on several cores", got, why);
 }
 
 /// Refuses what has one state for nodes of all partitions.

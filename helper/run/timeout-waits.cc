@@ -35,15 +35,15 @@ AddUp(const std::vector<std::function<uint32_t()>>& counts)
 
 } // namespace
 
-TimeoutWaits::TimeoutWaits(ResourceRecorder& resources, PartitionExchange* mail)
+TimeoutWaits::TimeoutWaits(ResourceRecorder& resources, PartitionExchange* exchange)
     : m_resources(resources)
 {
-    if (mail)
+    if (exchange)
     {
-        m_partitions = mail->GetCount();
-        m_lookahead = mail->GetWindow();
-        const auto post =
-            mail->AddKind<Notice>([this](uint32_t, Notice notice, const auto&) { Handle(notice); });
+        m_partitions = exchange->GetCount();
+        m_lookahead = exchange->GetLookahead();
+        const auto post = exchange->AddKind<Notice>(
+            [this](uint32_t, Notice notice, const auto&) { Handle(notice); });
         m_post = [post](uint32_t partition, Notice notice) { post(partition, notice, {}); };
     }
 }

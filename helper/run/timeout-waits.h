@@ -40,8 +40,8 @@ class ResourceRecorder;
 class TimeoutWaits
 {
   public:
-    /// @param mail null: the run has no partitions. Both must outlive this
-    TimeoutWaits(ResourceRecorder& resources, PartitionExchange* mail);
+    /// @param exchange null: the run has no partitions. Both must outlive this
+    TimeoutWaits(ResourceRecorder& resources, PartitionExchange* exchange);
 
     /// Adds a count of unfinished work, waiting or not. Each waiter is counted once in all of them.
     void AddWork(std::function<uint32_t()> count);

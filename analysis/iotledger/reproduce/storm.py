@@ -94,7 +94,7 @@ def try_remedies(out: Path, jobs: int | None, settings: Mapping[str, Any] | None
         events = pd.read_csv(out / point.folder / "run1" / "events.csv", keep_default_na=False)
         wait = reconnects.waits(events)["wait"]
         times = [text.human(time, "s") if wait.notna().all() else "never" for time in (wait.median(), wait.max())]
-        lost = sum(int(detail.split()[0]) for detail in events["detail"][events["event"] == outages.LOST])
+        lost = int(events.loc[events["event"] == outages.LOST, "count"].sum())
         rows.append([name, *times, f"{lost:,}"])
     return pd.DataFrame(rows, columns=["remedy", "half served after", "the last after", "readings lost"])
 
