@@ -91,7 +91,8 @@ def try_remedies(out: Path, jobs: int | None, settings: Mapping[str, Any] | None
         sweeps.make_runs(plan, sweeps.prepare(plan), jobs, progress=for_stream())
     rows = []
     for name, point in zip(REMEDIES, points):
-        events = pd.read_csv(out / point.folder / "run1" / "events.csv", keep_default_na=False)
+        events = pd.read_csv(out / point.folder / "run1" / "events.csv", keep_default_na=False,
+                             na_values={"count": [""]})
         wait = reconnects.waits(events)["wait"]
         times = [text.human(time, "s") if wait.notna().all() else "never" for time in (wait.median(), wait.max())]
         lost = int(events.loc[events["event"] == outages.LOST, "count"].sum())
