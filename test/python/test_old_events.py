@@ -1,0 +1,48 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Events of earlier releases, which have no fields, give the summary that today's events give."""
+
+import csv
+
+import iotledger as il
+import pytest
+from iotledger._results import summary
+from iotledger._subjects import attacks
+from iotledger._subjects.tables import Tables
+
+STORM = {"network.fidelity": "message", "mqtt": {"listenBacklog": 2, "acceptCost": "50ms"},
+         "traffic": {"duration": "40s", "publishers": {"count": 20, "interval": "1s"}},
+         "faults": [{"type": "crash", "node": "broker", "at": "10s", "until": "15s"}]}
+FAILOVER = {"network.fidelity": "message", "fabric": {},
+            "workload": {"rounds": [{"label": "two words", "operation": "CreateAsset", "txNumber": 60,
+                                     "rateControl": {"type": "fixed-rate", "opts": {"tps": 4}}}]},
+            "faults": [{"type": "crash", "node": "leader", "at": "3s"},
+                       {"type": "expire", "node": "client1", "at": "12s"}]}
+
+
+def with_events(result, change):
+    """The tables of a result after each row of its events.csv was changed."""
+    path = result.folder / "events.csv"
+    rows = [change(row) for row in csv.reader(path.read_text(encoding="utf-8").splitlines())]
+    with open(path, "w", encoding="utf-8", newline="") as file:
+        csv.writer(file).writerows(rows)
+    return Tables(result.folder)
+
+
+@pytest.mark.parametrize("scenario, quantities", [
+    (STORM, ["outage.lost", "outage.heard", "reconnect.wait", "reconnect.dropped"]),
+    (FAILOVER, ["failover.election", "failover.resume"])], ids=["storm", "failover"])
+@pytest.mark.parametrize("change", [
+    lambda row: row[:5], lambda row: row if row[0] == "run" else [*row[:4], "reworded", *row[5:]]],
+    ids=["no-fields", "no-sentence"])
+def test_either_the_fields_or_the_sentence_tell_all(scenario, quantities, change):
+    result = il.run(scenario)
+    tables = Tables(result.folder)
+    today, counts = summary.summarise(tables), [row[-2] for row in attacks.rows_of(tables) if row[2] == "failed"]
+
+    changed = with_events(result, change)
+
+    assert (today.set_index("quantity").loc[quantities, "mean"] > 0).all() and bool(counts) == ("fabric" in scenario)
+    assert summary.summarise(changed).equals(today)
+    assert [row[-2] for row in attacks.rows_of(changed) if row[2] == "failed"] == counts
