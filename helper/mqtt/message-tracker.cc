@@ -55,6 +55,7 @@ class MessageTracker::Copy final : public MqttCopy
     uint32_t share{0};      //!< the stand-in of the shared subscription that it is for; 0: none
     Message* message{nullptr};
     Copy* older{nullptr};  //!< of the same message, or the next free one
+    Copy* newer{nullptr};  //!< of the same message
     Copy* behind{nullptr}; //!< on the connection
     Time time;             //!< when it entered its hop or was last sent; if delivered, when it was
     MessageFate fate;      //!< DELIVERED also means that a broker has routed it
@@ -129,7 +130,12 @@ class MessageTracker::Client final : public MqttClientObserver
 
     Ptr<MqttCopy> HandleRead(const MqttPublish& /* publish */) override
     {
-        return down.first ? down.Pop() : nullptr;
+        if (!down.first)
+        {
+            return nullptr;
+        }
+        tracker.PrefetchNewer(*down.first);
+        return down.Pop();
     }
 
     void HandleClosed() override
@@ -532,7 +538,8 @@ MessageTracker::AddCopy(Message& message, const Client& client, bool isToBroker,
     copy.share = 0;
     copy.message = &message;
     copy.older = std::exchange(message.newest, &copy);
-    message.oldest = copy.older ? message.oldest : &copy;
+    copy.newer = nullptr;
+    (copy.older ? copy.older->newer : message.oldest) = &copy;
     copy.isTimed = client.isTimed;
     copy.time = GetNow();
     copy.fate = {};
@@ -541,6 +548,18 @@ MessageTracker::AddCopy(Message& message, const Client& client, bool isToBroker,
     copy.wasAbsent = false;
     copy.isStranded = false;
     return copy;
+}
+
+inline void
+MessageTracker::PrefetchNewer(const Copy& copy) const
+{
+    // Each step reads what the one before it has fetched for the same copy.
+    if (const Copy* next = copy.newer; next && next->newer)
+    {
+        Prefetch(next->newer->newer);
+        Prefetch(&m_clients[next->newer->client]);
+        Prefetch(m_clients[next->client].get(), 1);
+    }
 }
 
 void
@@ -558,6 +577,7 @@ MessageTracker::Take(Copy& copy, MqttCopy::Step step)
     switch (step)
     {
     case Step::SENT: {
+        PrefetchNewer(copy);
         Client& client = *m_clients[copy.client];
         if (isOpen)
         {

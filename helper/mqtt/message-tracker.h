@@ -90,6 +90,7 @@ class MessageTracker : public SimpleRefCount<MessageTracker>
     Message& AddMessage(const Client& publisher, const MqttPublish& publish);
     Copy& AddCopy(Message& message, const Client& client, bool isToBroker, uint8_t qos);
     void Take(Copy& copy, MqttCopy::Step step);
+    void PrefetchNewer(const Copy& copy) const; //!< copies are sent and read in their order
     void Release(Copy& copy);
 
     NodeOutages::Hop GetHop(const Client& client, bool isToBroker) const;
