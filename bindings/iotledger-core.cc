@@ -335,7 +335,7 @@ PYBIND11_MODULE(_core, m)
 {
     m.doc() = "The compiled part of iotledger.";
     Section::SetLibraryBuilder(
-        [] { py::module_::import("iotledger.ledger_library").attr("build")(); });
+        [] { py::module_::import("iotledger._runs.ledger_library").attr("build")(); });
     py::register_exception<ScenarioError>(m, "ScenarioError", PyExc_ValueError);
     py::register_exception<RunError>(m, "RunError", PyExc_RuntimeError);
 

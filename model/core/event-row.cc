@@ -22,8 +22,8 @@ EventRow::Describe()
         "empty if the event has no such field.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("time_s", &Row::time, "s",
-            "When the event happened. Events that count something are written at the end of the "
-            "round or run."),
+            "When the event happened. An event that sums up a round or a run is written at its "
+            "end."),
         Column("node", &Row::node, "", "Node at which it happened, or run for the run as a whole."),
         Column("event", &Row::event, "", "Name of the event."),
         Column("detail", &Row::detail, "",

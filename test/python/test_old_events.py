@@ -7,7 +7,8 @@ import csv
 
 import iotledger as il
 import pytest
-from iotledger._results import summary
+from iotledger._base.points import Point
+from iotledger._results import merge, summary
 from iotledger._subjects import attacks
 from iotledger._subjects.tables import Tables
 
@@ -46,3 +47,14 @@ def test_either_the_fields_or_the_sentence_tell_all(scenario, quantities, change
     assert (today.set_index("quantity").loc[quantities, "mean"] > 0).all() and bool(counts) == ("fabric" in scenario)
     assert summary.summarise(changed).equals(today)
     assert [row[-2] for row in attacks.rows_of(changed) if row[2] == "failed"] == counts
+
+
+def test_a_long_line_of_an_earlier_run_is_merged_with_newer_runs(tmp_path):
+    point, text = Point(1, {}, "0001", ""), "x" * 200_000
+    for run, table in (("run1", f"run,detail\n1,{text}\n"), ("run2", "run,detail,count\n2,y,3\n")):
+        (tmp_path / run).mkdir()
+        (tmp_path / run / "events.csv").write_text(table)
+
+    merge.merge_tables(tmp_path, [(point, tmp_path / "run1"), (point, tmp_path / "run2")])
+
+    assert (tmp_path / "events.csv").read_text() == f"point,run,detail,count\n1,1,{text},\n1,2,y,3\n"

@@ -66,6 +66,19 @@ def test_both_formats_hold_the_same_values_of_the_same_runs(capfd, text, options
     assert stamps("out") == made
 
 
+def test_an_empty_column_has_its_described_type(tmp_path):
+    try:
+        parquet.find_engine()
+    except ResultError as error:
+        pytest.skip(str(error))
+    (tmp_path / "events.csv").write_text("run,event,count,seconds\n1,crash,,\n")
+
+    parquet.convert(tmp_path / "events.csv")
+
+    assert parquet._types_in(tmp_path / "events.parquet") == {
+        "run": False, "event": True, "count": False, "seconds": False}
+
+
 def test_without_a_program_for_it_parquet_is_refused_before_the_run(folder, monkeypatch, capfd):
     def find_none(_name):
         raise ImportError

@@ -3,6 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The stages of a transaction mean the same in the summary and everywhere in the report."""
 
+import shutil
+
 import iotledger as il
 import pytest
 from iotledger._results import report, summary
@@ -39,3 +41,13 @@ def test_the_report_has_one_set_of_stages(result):
     slowest = [dict(zip(table.head, next(row for row in table.rows if "create" in row))) for table in (means, few)]
     assert [slowest[0][stage] for stage in STAGES] == [slowest[1][stage] for stage in STAGES]
     assert [label for label, _ in found["What the latency is made of"].legend] == STAGES
+
+
+def test_an_earlier_result_with_two_channels_has_only_the_sum_of_the_last_stages(result, tmp_path):
+    folder = shutil.copytree(result.folder, tmp_path / "old")
+    result.transactions.drop(columns="channel").to_csv(folder / "transactions.csv", index=False)
+
+    mean = summary.summarise(Tables(folder)).set_index("quantity")["mean"]
+
+    assert ("create.cut" in mean) == ("create.validate" in mean) == (result.blocks["channel"].nunique() == 1)
+    assert mean["create.commit"] == pytest.approx(result.summary.set_index("quantity")["mean"]["create.commit"])

@@ -22,7 +22,7 @@ CURVE_COLOURS = ("#0072B2", "#D55E00", "#009E73", "#CC79A7", "#E69F00", "#56B4E9
                  "#8C6D31", "#9467BD", "#E15759")
 PART_COLOURS = {"keygen": "#CC79A7", "crypto": "#D55E00", "network": "#0072B2",
                 "broker": "#E69F00", "device": "#009E73",
-                "endorse": "#0072B2", "submit": "#E69F00", "validate": "#009E73",
+                "endorse": "#0072B2", "submit": "#E69F00", "validate": "#009E73", "commit": "#009E73",
                 "evaluate": "#56B4E9", "retry": "#D55E00", "cut": "#CC79A7", "agree": "#8C6D31",
                 "in-broker": "#E69F00", "to-subscriber": "#0072B2",
                 "token": "#CC79A7", "connect": "#0072B2", "buffer": "#009E73",
@@ -35,7 +35,8 @@ PART_COLOURS = {"keygen": "#CC79A7", "crypto": "#D55E00", "network": "#0072B2",
 PART_NAMES = {"keygen": "key generation", "crypto": "cryptography", "network": "network",
               "broker": "broker", "device": "device",
               "retry": "earlier attempts", "endorse": "endorse", "submit": "submit", "cut": "wait for the block",
-              "agree": "agree on the block", "validate": "validate and commit", "evaluate": "evaluate",
+              "agree": "agree on the block", "validate": "validate and commit",
+              "commit": "wait for the block, agree, validate and commit", "evaluate": "evaluate",
               "to-broker": "reach the broker", "to-gateway": "reach the gateway",
               "gateway": "wait at the gateway", "query": "query the registry",
               "ask": "endorse the request", "ask-order": "order the request",
@@ -208,6 +209,8 @@ def spoken(name: str) -> str:
 def parts_in(summary: pd.DataFrame, operation: str) -> list[str]:
     """The parts that are ever more than nothing of an operation's latency."""
     found = set(summary.loc[summary["max"] > 0, "quantity"])
+    if found & {f"{operation}.{part}" for part in ("cut", "agree", "validate")}:
+        found.discard(f"{operation}.commit")  # it is their sum
     return [part for part in PART_NAMES if f"{operation}.{part}" in found]
 
 

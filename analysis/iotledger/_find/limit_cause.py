@@ -141,6 +141,8 @@ def _of_parts(outcome: Outcome, named: set[str]) -> Cause:
     names = tuple(f"{flow.name}." for flow in flows)
     times = rows[rows["unit"] == "s"]
     parts = times.loc[[name for name in times.index if name.startswith(names) and not name.endswith(NO_PARTS)]]
+    parts = parts.drop([name.removesuffix("cut") + "commit" for name in parts.index if name.endswith(".cut")],
+                       errors="ignore")  # the sum of three stages
     if parts.empty and outcome.growth:
         return Cause("queue", "no machine or link is full, but a queue grows")
     if parts.empty:
@@ -150,7 +152,7 @@ def _of_parts(outcome: Outcome, named: set[str]) -> Cause:
     if outcome.growth:
         return Cause("queue", f"no machine or link is full, but a queue grows: {text}")
     blocks = outcome.tables.blocks
-    if re.search("commit|order", part) and len(blocks) and (blocks["reason"] == "timeout").mean() > 0.5:
+    if re.search(r"\.cut$|commit|order", part) and len(blocks) and (blocks["reason"] == "timeout").mean() > 0.5:
         return Cause("time-out", f"the time-out fabric.BatchTimeout, for which blocks wait: {text}")
     return Cause("latency", f"nothing is full: {text}")
 

@@ -180,6 +180,7 @@ def _header(path: Path) -> list[str]:
 
 def _with_columns(path: Path, columns: Sequence[str]) -> BinaryIO:
     """A table with these columns, empty where it has them not: another release may have written it."""
+    csv.field_size_limit(2**31 - 1)  # a line that a device logged may be long
     target = tempfile.TemporaryFile()
     text = io.TextIOWrapper(target, encoding="utf-8", newline="", write_through=True)
     with open(path, encoding="utf-8", newline="") as file:

@@ -174,7 +174,7 @@ class Result:
         @throws FileNotFoundError if this kind of result has no such table, ResultError if it is not
                 as it was written
         """
-        from .._store import columns, records
+        from .._store import columns, parquet, records
 
         path = self.folder / f"{name}.csv"
         if f"{name}.parquet" in self.manifest["files"]:
@@ -184,14 +184,9 @@ class Result:
             raise FileNotFoundError(f"{self.folder}: this result has no {path.name}")
         manifest.check_file(path, written)
         texts = columns.texts_of(point["values"] for point in self.manifest.get("points", ()))
-        recorded = records.types_in(path) if name == records.TABLE else {}
+        recorded = parquet.recorded_types(path) if name == records.TABLE else {}
         texts = tuple(records.texts_with(recorded, texts))
-        if path.suffix == ".parquet":
-            from .._store import parquet
-
-            rows = parquet.read(path, texts)
-        else:
-            rows = columns.read(path, texts)
+        rows = parquet.read(path, texts) if path.suffix == ".parquet" else columns.read(path, texts)
         for column, is_text in recorded.items():
             if not is_text and rows[column].dtype.kind == "O":  # it has nan, or more digits than an integer holds
                 rows[column] = rows[column].astype(float)

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""One run in a process of its own: `python3 -m iotledger.worker PARENT`, started by `workers`.
+"""One run in a process of its own: `python3 -m iotledger._runs.worker PARENT`, started by `workers`.
 
 It reads a task as JSON from standard input, runs it and writes the run's files and its manifest
 into the task's folder. What goes wrong is said on standard error, with exit code 1, or with

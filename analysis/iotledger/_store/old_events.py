@@ -11,7 +11,7 @@ from __future__ import annotations
 import pandas as pd
 
 TEXTS, NUMBERS = ("peer", "channel", "round", "code", "cause"), ("count", "seconds")
-# How b5a53e74 and earlier releases worded the events that the analysis reads.
+# How b5a53e74 and earlier releases worded the events that the analysis reads, as far as it reads them.
 SENTENCES = {
     "backlog-overflow": r"(?P<count>\d+) ",
     "commits-resumed": r"(?P<channel>\S+)",

@@ -22,6 +22,8 @@ from typing import IO, Iterable, Iterator
 import pandas as pd
 from pandas.io.parquet import get_engine
 
+from .._base import interrupts
+from .._base.described import TABLES
 from . import columns, records
 from .manifest import ResultError
 
@@ -44,8 +46,8 @@ def find_engine() -> str:
 
 
 def convert(table: Path, texts: Iterable[str] = columns.TEXTS) -> None:
-    """Puts a Parquet file in the place of a CSV file. Times, and the numbers that devices record, are floating-point
-    numbers, also where none is known.
+    """Puts a Parquet file in the place of a CSV file. Columns have the types that are described, also if they are
+    empty; the numbers that devices record are floating-point numbers.
 
     @param texts columns that are text
     """
@@ -53,15 +55,19 @@ def convert(table: Path, texts: Iterable[str] = columns.TEXTS) -> None:
         names = next(csv.reader(file))
     recorded = records.types_in(table) if table.stem == records.TABLE else {}
     texts = records.texts_with(recorded, texts)
-    times = [name for name in names if (name.endswith("_s") or name in recorded) and name not in texts]
+    kinds = {name: own[0] for name, own in TABLES.get(table.stem, {}).get("columns", {}).items()}
+    kinds |= {"point": "integer", **dict.fromkeys(recorded, "real")}
+    reals, integers = ([name for name in names if kinds.get(name) == kind and name not in texts]
+                       for kind in ("real", "integer"))
     target = table.with_suffix(".parquet")
     part = target.with_name(f"{target.name}.part")
     engine = find_engine()
     if engine == PANDAS:
         rows = columns.read(table, texts)
-        rows.astype(dict.fromkeys(times, float)).to_parquet(part, compression="zstd", index=False)
+        rows.astype(dict.fromkeys(reals, float)).to_parquet(part, compression="zstd", index=False)
     else:
-        types = {**dict.fromkeys(times, "DOUBLE"), **{name: "VARCHAR" for name in texts if name in names}}
+        types = {**dict.fromkeys(reals, "DOUBLE"), **dict.fromkeys(integers, "BIGINT"),
+                 **{name: "VARCHAR" for name in texts if name in names}}
         source = READ.format(name=table.name, types=", ".join(f"'{name}': '{kind}'" for name, kind in types.items()))
         _ask(engine, table.parent, f"COPY (FROM {source}) TO '{part.name}' (FORMAT parquet, COMPRESSION zstd)")
     os.replace(part, target)
@@ -90,7 +96,16 @@ def as_csv(table: Path) -> Iterator[IO[bytes]]:
         yield text
 
 
-def types_in(table: Path) -> dict[str, bool]:
+def recorded_types(table: Path) -> dict[str, bool]:
+    """What `records.types_in` says, of devices.csv or of the Parquet file in its place."""
+    if table.suffix != ".parquet":
+        return records.types_in(table)
+    types = _types_in(table)
+    return {name: types[name] for name in records.recorded(types)}
+
+
+@interrupts.undisguised()
+def _types_in(table: Path) -> dict[str, bool]:
     """Whether each column of a Parquet file is text. @throws ResultError if nothing here reads it"""
     engine = find_engine()
     if engine == PANDAS:

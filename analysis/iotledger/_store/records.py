@@ -26,13 +26,8 @@ CHUNK = 250_000  # rows that are read at a time
 
 @interrupts.undisguised()
 def types_in(table: Path) -> dict[str, bool]:
-    """Whether each recorded column of a CSV or Parquet file is text: one cell that is no number makes it so."""
-    if table.suffix == ".parquet":
-        from . import parquet
-
-        types = parquet.types_in(table)
-        return {name: types[name] for name in _recorded(types)}
-    types = dict.fromkeys(_recorded(pd.read_csv(table, nrows=0).columns), False)
+    """Whether each recorded column of a CSV file is text: one cell that is no number makes it so."""
+    types = dict.fromkeys(recorded(pd.read_csv(table, nrows=0).columns), False)
     if types:
         with pd.read_csv(table, usecols=list(types), dtype=str, na_filter=False, chunksize=CHUNK) as chunks:
             for rows in chunks:
@@ -41,7 +36,8 @@ def types_in(table: Path) -> dict[str, bool]:
     return types
 
 
-def _recorded(columns: Iterable[str]) -> list[str]:
+def recorded(columns: Iterable[str]) -> list[str]:
+    """Those of the table's columns that programs named."""
     names = list(columns)
     return names[names.index(LAST_OWN) + 1:]
 

@@ -114,7 +114,7 @@ class Tables:
 
     @cached_property
     def _recorded(self) -> dict[str, bool]:
-        return records.types_in(self._path("devices")) if "devices" in self else {}
+        return parquet.recorded_types(self._path("devices")) if "devices" in self else {}
 
     def count_texts(self) -> dict[tuple[int, str, str, str], int]:
         """How often each text was recorded in all rows, by point, group, column and text."""

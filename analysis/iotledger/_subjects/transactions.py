@@ -46,19 +46,23 @@ class Transactions(Activity):
     def prepare(self, tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:
         """Adds `success` and the times of the block. No stage ends before the one before it, though its event may."""
         committed = rows["committed_s"].mask(rows["committed_s"] < rows["ordered_s"], rows["ordered_s"])
-        block = _blocks_of(tables, rows)[["cut_s", "agreed_s"]].astype(float)
-        cut = np.fmin(np.fmax(block["cut_s"], rows["ordered_s"].astype(float)), committed.astype(float))
+        block = _blocks_of(tables, rows)
+        cut = np.fmin(np.fmax(block["cut_s"].astype(float), rows["ordered_s"].astype(float)), committed.astype(float))
+        agreed = np.fmin(np.fmax(block["agreed_s"].astype(float), cut), committed.astype(float))
+        is_known = block["reason"].notna()
         return rows.assign(
             success=(rows["code"] == "VALID") | ((rows["kind"] == "read") & (rows["code"] == "OK")),
-            attempt_s=rows["attempt_s"].fillna(rows["submit_s"]), committed_s=committed, cut_s=cut,
-            agreed_s=np.fmin(np.fmax(block["agreed_s"], cut), committed.astype(float)))
+            attempt_s=rows["attempt_s"].fillna(rows["submit_s"]), committed_s=committed,
+            cut_s=cut.where(is_known), agreed_s=agreed.where(is_known))
 
     def is_good(self, rows: pd.DataFrame) -> pd.Series:
         return rows["success"]
 
     def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series]:
         is_read = rows["kind"] == "read"
-        return {**{stage: times.mask(is_read, 0.0) for stage, times in steps(rows, self.begin, STAGES).items()},
+        undivided = (rows["committed_s"] - rows["ordered_s"]).where(rows["cut_s"].isna(), 0.0)  # its block is not known
+        found = {**steps(rows, self.begin, STAGES), "commit": undivided}
+        return {**{stage: times.mask(is_read, 0.0) for stage, times in found.items()},
                 "evaluate": rows["latency_s"].where(is_read, 0.0)}
 
     def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
