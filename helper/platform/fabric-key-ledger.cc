@@ -69,9 +69,14 @@ FabricKeyLedger::Connect(std::function<std::string()> getAwaited)
                                                        result);
                 }));
         m_sdks.push_back(sdk);
-        m_strategies[i]->Connect(sdk, [this](const KeyOwner& owner) -> const ClientIdentity& {
-            return m_sdks[(owner.IsDevice() ? owner.number : m_topics.at(owner)) - 1]
-                ->GetIdentity();
+        m_strategies[i]->Connect(sdk, [this, i](const KeyOwner& owner) -> const ClientIdentity& {
+            // If a topic's registration timed out, nobody has put its key on the ledger: a device
+            // then looks among its own services, and finds none.
+            const auto topic = m_topics.find(owner);
+            const std::size_t registrar = owner.IsDevice()          ? owner.number - 1
+                                          : topic != m_topics.end() ? topic->second - 1
+                                                                    : i;
+            return m_sdks[registrar]->GetIdentity();
         });
     }
     m_ledger.GetCourse().AddLoad({[this] { Begin(); }, std::move(getAwaited)});

@@ -119,3 +119,15 @@ def test_what_a_fault_does_not_need_is_taken_away():
                                             if isinstance(item, dict)))
 
     assert least == {"b": [{"d": 3}]}
+
+
+def test_the_key_of_a_topic_whose_registration_timed_out_is_not_on_the_ledger():
+    result = il.run({"keyVerification": {"protocol": "sscp", "topics": {"count": 3, "subscribersPerTopic": "all"},
+                                         "operationTimeout": "1ms", "announceInterval": "100000s",
+                                         "verification": {"type": "ledger"}},
+                     "network": {"links": [{"nodes": "device2", "rate": "10kbps"},
+                                           {"nodes": "device1", "profile": "lorawan-backhaul", "delay": "22ms"}]},
+                     "mqtt": {"qos": 2}})
+
+    outcomes = result.operations.groupby("operation")["outcome"].agg(set)
+    assert outcomes["topic-register"] == {"timeout"} and "ok" not in outcomes["pubcheck"]

@@ -172,7 +172,7 @@ TABLES: dict[str, dict[str, Any]] = {
             "run": ("integer", "", "Number of the run."),
             "time_s": (
                 "real", "s",
-                "When the event happened. Events that count something are written at the end of the round or run."),
+                "When the event happened. An event that sums up a round or a run is written at its end."),
             "node": ("text", "", "Node at which it happened, or run for the run as a whole."),
             "event": ("text", "", "Name of the event."),
             "detail": (
