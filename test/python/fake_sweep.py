@@ -19,7 +19,7 @@ from iotledger._subjects.tables import Tables
 
 RUN_POINT = "fake_point:run_point"
 HERE = str(Path(__file__).resolve().parent)
-ANALYSIS = str(Path(sweeps.__file__).resolve().parents[1])
+ANALYSIS = str(Path(sweeps.__file__).resolve().parents[2])
 TWO_AXES = """
 name: fake-sweep
 keyVerification: {rounds: 3}
