@@ -201,6 +201,8 @@ def _shortened(values: list[float], shares: list[float]) -> tuple[list[float], l
 def _blocks_of(tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:
     """The row of blocks.csv for each transaction. Earlier releases name no channel: then only a single one is known."""
     blocks = tables.blocks.drop_duplicates(["point", "run", "channel", "number"]).rename(columns={"number": "block"})
+    if blocks.empty:
+        return blocks.reindex(rows.index)
     only = {point: own.iloc[0] for point, own in blocks.groupby("point")["channel"] if own.nunique() == 1}
     keys = {"point": float, "run": float, "block": float, "channel": str}
     own = rows[list(keys)].assign(channel=rows["channel"].where(rows["channel"] != "", rows["point"].map(only)))
