@@ -375,7 +375,8 @@ def test_a_group_whose_only_message_has_just_left_has_no_loss_figure(others, sec
 
     waiting = counts(result, "group", "outcome", "cause")["alarm", "in-flight", ""]
     assert "balance.alarm.loss" not in set(result.summary["quantity"])
-    assert next(Balance().show(Tables(result.folder), None)).tables[0].rows[0] == ["alarm", "0", "0", str(waiting), "0", "–"]
+    section = next(Balance().show(Tables(result.folder), None))
+    assert section.tables[0].rows[0] == ["alarm", "0", "0", str(waiting), "0", "–"]
     assert holds(result, "loss < 1%") and holds(result, "p95 latency < 1s") and not holds(result, "alarm loss < 1%")
 
 

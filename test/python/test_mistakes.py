@@ -189,7 +189,8 @@ def test_a_future_that_another_call_hands_out_gets_only_a_warning():
 
 def test_a_loop_of_calls_is_named_long_before_it_is_stopped(monkeypatch):
     monkeypatch.setattr(tasks, "MOST_AT_ONCE", 100)
-    part, line = load("async def part(node):\n await node.connected()\n for _ in range(1200): node.publish('a')  # here")
+    part, line = load("async def part(node):\n await node.connected()\n"
+                      " for _ in range(1200): node.publish('a')  # here")
 
     with pytest.warns(RuntimeWarning, match="an endless loop needs 'await'") as warned:
         il.run({**SMALL, "devices": {"duration": "5s"}}, devices={"meter": part})

@@ -104,16 +104,18 @@ def _called_method(code: CodeType, offset: int) -> str:
     def start(step: dis.Instruction) -> object:
         return step.positions and (step.positions.lineno, step.positions.col_offset)
 
-    names = [step.argval for step in earlier if step.opname in ("LOAD_METHOD", "LOAD_ATTR") and start(step) == start(call)]
+    names = [step.argval for step in earlier
+             if step.opname in ("LOAD_METHOD", "LOAD_ATTR") and start(step) == start(call)]
     return str(names[-1]) if names and call.opname.startswith("CALL") else ""
 
 
 def warn_of_loop(frame: FrameType, calls: int) -> None:
     """Names the user's line that has made many calls at one simulated time."""
     own = _users_frame(frame)
-    warnings.warn_explicit(f"{calls:,} calls so far at one simulated time; an endless loop needs 'await' with something "
-                           "that takes time, such as 'await node.sleep(1)'", RuntimeWarning, own.f_code.co_filename,
-                           own.f_lineno, registry=own.f_globals.setdefault("__warningregistry__", {}))
+    text = (f"{calls:,} calls so far at one simulated time; an endless loop needs 'await' with something that takes "
+            "time, such as 'await node.sleep(1)'")
+    warnings.warn_explicit(text, RuntimeWarning, own.f_code.co_filename, own.f_lineno,
+                           registry=own.f_globals.setdefault("__warningregistry__", {}))
 
 
 def explained(error: BaseException) -> BaseException:

@@ -73,8 +73,8 @@ def run(scenario_file: str, number: int, out: Path, cores: int, ranks: Ranks) ->
 def _simulate(processes: Processes, count: int, lookahead: int, ranks: Ranks) -> None:
     """Goes on until no partition waits for anything. Times in which nothing happens are skipped.
 
-    A step is half a lookahead, so its events are needed only by the step after the next. A core that has nothing left of
-    one step goes on with the next, instead of waiting for the slowest partition.
+    A step is half the lookahead, so its remote events are needed only by the step after the next. A core that has
+    nothing left of one step goes on with the next, instead of waiting for the slowest partition.
     """
     global _latest
     half = (lookahead + 1) // 2
