@@ -119,9 +119,13 @@ def figures() -> dict[str, int]:
             "Python imports against the order of packages": len(imports_against_the_order()),
             "Python modules that parse an event's detail": sum(
                 bool(re.search(PARSING, path.read_text("utf-8"))) for path in PYTHON.rglob("*.py") if path.stem != "sequence"),
+            "Python modules that name the table publishes": sum(
+                bool(re.search(r'"publishes(\.csv)?"', path.read_text("utf-8"))) for path in PYTHON.rglob("*.py")
+                if path.stem != "described"),
             "files in helper/ that write cells themselves": sum(
                 ".Cell(" in text for name, text in texts.items() if name.startswith("helper/")),
             "files directly in model/transport": len(list((ROOT / "model" / "transport").glob("*.*"))),
+            "files directly in model/core": len(list((ROOT / "model" / "core").glob("*.*"))),
             "lines in helper/": count_lines("helper/")}
 
 

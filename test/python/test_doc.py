@@ -89,6 +89,8 @@ def test_the_structure_keeps_its_limits():
     assert figures["Python modules that parse an event's detail"] == 1
     assert figures["files in helper/ that write cells themselves"] <= 2
     assert figures["files directly in model/transport"] <= 10
+    assert figures["files directly in model/core"] <= 60
+    assert figures["Python modules that name the table publishes"] <= 5
 
 
 def test_the_language_and_the_run_name_no_section():

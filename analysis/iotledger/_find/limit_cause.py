@@ -10,8 +10,9 @@ from collections import Counter
 from typing import Callable, NamedTuple, Sequence
 
 from .._base.text import clipped, human, percent
-from .._subjects import failures
 from .._subjects.load import FAMILIES, FULL, Use
+from .._subjects.outcomes import other_reasons
+from .._subjects.transactions import error_messages
 from .limit_condition import USED, Clause, used_by
 from .limit_outcome import SENT, Outcome
 
@@ -105,8 +106,7 @@ def _of_balance(over: Outcome, under: Outcome | None) -> Cause | None:
     before, after = shares(under) if under else {}, shares(over)
     cause = max(after, key=lambda own: after[own] - before.get(own, 0.0), default="")
     if not PLAIN_CAUSES.search(cause) or after[cause] <= before.get(cause, 0.0) or any(
-            flow.table in ("transactions", "requests", "streams", "operations") and not flow.rows["good"].all()
-            for flow in over.main):
+            not (flow.activity.are_messages or flow.rows["good"].all()) for flow in over.main):
         return None
     rows = over.tables.balance[over.tables.balance["cause"] == cause]
     node, count = rows.groupby("node")["count"].sum().idxmax(), f"{rows['count'].sum():,}"
@@ -120,13 +120,13 @@ def _of_failures(outcome: Outcome) -> Cause | None:
     """The most frequent bad end, with what events.csv says of it."""
     ends: Counter[str] = Counter()
     for flow in outcome.main:
-        column = "code" if flow.table == "transactions" else "outcome"
+        column = next(word for word in flow.activity.words if word != flow.activity.group)
         ends.update(flow.rows.loc[~flow.rows["good"], column].value_counts().to_dict())
     if not ends:
         return None
     end, count = ends.most_common(1)[0]
     events = outcome.tables.events
-    reasons = failures.reasons_of_transactions(events[events["code"] == end]) + failures.other_reasons(events)
+    reasons = error_messages(events[events["code"] == end]) + other_reasons(events)
     reason = clipped(" ".join(reasons.most_common(1)[0][0].split())) if reasons else ""
     is_late = re.search(r"(?i)time-?out|timed out|deadline|keep-alive", f"{end} {reason}")
     share = count / sum(len(flow.rows) for flow in outcome.main)

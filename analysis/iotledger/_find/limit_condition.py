@@ -149,7 +149,7 @@ def measure(clause: Clause, outcome: Outcome, clauses: Sequence[Clause]) -> floa
     quantity, subject = clause.quantity, clause.subject.lower()
     flows = ([flow for flow in outcome.flows if subject == flow.name.lower()] or
              [flow for flow in outcome.flows
-              if re.sub(r"\.(publish|message)$", "", subject) in (flow.name.lower(), flow.table)])
+              if re.sub(r"\.(publish|message)$", "", subject) in (flow.name.lower(), flow.activity.name)])
     flows = flows if subject else outcome.main
     values: list[float] = []
     if quantity in USED:

@@ -14,13 +14,13 @@ import numpy as np
 import pandas as pd
 
 from .._results import summary
-from .._store.measures import ATTACKED, OK, is_pending
+from .._store.measures import OK, is_pending
 from .._subjects.tables import Tables
 from .._subjects import balance, load
-from .._subjects.failures import PREPARING
+from .._subjects.outcomes import Activity
+from .._subjects.publishes import ACKS
 from . import limit_backlog
 
-ACKS = ".publish"  # after the name of a group whose deliveries are a flow too
 SETTLING = 0.2  # of a flow's time, in which its queues fill
 GROWING = 0.01  # [s/s] by which latency rises if a queue gets 1 % more than it serves
 PERCENTILES = (0.1, 0.5, 0.9)  # in which that is looked for: a queue may hold up all operations, or only some
@@ -35,7 +35,7 @@ class Flow:
     """Operations of one kind: the messages of telemetry, or the transactions of a round."""
 
     name: str
-    table: str
+    activity: Activity
     rows: pd.DataFrame  # with `begin` [s], `good`, and `answered`: also a conflict is an answer
     share: float  # of all its rows that these are
     ages: pd.Series[float]  # [s] for which each of its messages has been in flight at the end
@@ -49,7 +49,7 @@ class Flow:
     def span(self) -> tuple[float, float]:
         """From when to when it was steady [s]."""
         first, last = self.rows["begin"].min(), self.rows["begin"].max()
-        if self.table == "operations" or first == last:  # one follows the other: none is still settling
+        if self.activity.are_sequential or first == last:  # none is still settling
             return first, self.end
         return first + SETTLING * (last - first), last
 
@@ -60,7 +60,7 @@ class Flow:
         """
         begin, end = self.span
         rows = self.rows[self.rows["answered"] & (self.rows["begin"] >= begin)]
-        if self.table == "operations" or len(rows) < FEWEST or end <= begin:
+        if self.activity.are_sequential or len(rows) < FEWEST or end <= begin:
             return 0.0
         quarters = rows["latency_s"].groupby(np.minimum((4 * (rows["begin"] - begin) / (end - begin)) // 1, 3))
         slopes, chance = [0.0], ERRORS * quarters.sem().iloc[0]
@@ -104,10 +104,8 @@ class Outcome:
         self._publishers = publishers
         self._fatal, self._tail = fatal, tail
         self.flows = list(self._flows())
-        if any(flow.name not in PREPARING for flow in self.flows):
-            self.main = [flow for flow in self.flows if flow.name not in PREPARING and not flow.name.endswith(ACKS)]
-        else:
-            self.main = self.flows
+        meant = [flow for flow in self.flows if flow.name not in flow.activity.preparing]
+        self.main = [flow for flow in meant if not flow.name.endswith(ACKS)] if meant else self.flows
         self.main = [flow for flow in self.main if not self._has_just_begun(flow)] or self.main
 
     def _has_just_begun(self, flow: Flow) -> bool:
@@ -119,22 +117,16 @@ class Outcome:
 
     def _flows(self) -> Iterator[Flow]:
         for kind in self.tables.activities:
-            table, rows = kind.name, self.tables.rows(kind)
+            rows = self.tables.rows(kind)
             if not len(rows):
                 continue
             pending = rows[is_pending(rows)]
             ages = np.fmax(self.tables.resources["time_s"].max(), rows[kind.begin].max()) - pending[kind.begin]
-            if table == "operations":
-                rows = rows[~rows["outcome"].isin(ATTACKED)]
-            elif "cause" in rows:
-                rows = _without_pending(rows)
-            rows = rows.assign(begin=rows[kind.begin], good=kind.is_good(rows))
-            rows["answered"] = rows["good"] | (rows["committed_s"].notna() if table == "transactions" else False)
+            rows = _without_pending(rows) if "cause" in rows else kind.counted(rows)
+            rows = rows.assign(begin=rows[kind.begin], good=kind.is_good(rows), answered=kind.is_answered(rows))
             for name, own in kind.flows(rows):
                 own_ages = ages[pending[kind.group] == name] if kind.group else ages
-                if table == "publishes" and (self.tables.deliveries["group"] == name).any():
-                    name += ACKS
-                yield Flow(name if kind.group else kind.prefix, table, own, self.tables.shares.get(table, 1.0),
+                yield Flow(kind.flow_name(self.tables, name), kind, own, self.tables.shares.get(kind.name, 1.0),
                            own_ages)
 
     def losses(self, flows: list[Flow], subject: str) -> list[float]:
@@ -149,8 +141,8 @@ class Outcome:
         asked = [group for group in every if (group.lower() == subject if subject else group != "attacker")]
         found = {group: groups[group] for group in asked if group in groups}
         for flow in flows:
-            group = {"telemetry": "publisher", "deliveries": flow.name, "publishes": flow.name}.get(flow.table, "")
-            found[group or f"{flow.table}.{flow.name}"] = groups.get(group, float((~flow.rows["good"]).mean()))
+            group = flow.activity.balance_group(flow.name)
+            found[group or f"{flow.activity.name}.{flow.name}"] = groups.get(group, float((~flow.rows["good"]).mean()))
         return list(found.values()) or [1.0 for _ in asked]
 
     @cached_property

@@ -29,6 +29,7 @@ class Deliveries(Activity):
     title, heading = "messages of {}, from publish to receipt, once for each subscriber", "Deliveries of {}"
     note = ("From publish to receipt. A message counts once for each of its subscribers. Messages that were still in "
             "flight at the end are left out, unless an outage blocked their way.")
+    are_messages = True
 
     def ended(self, rows: pd.DataFrame) -> pd.Series[float]:
         return message_ended(rows)

@@ -47,14 +47,10 @@ def quantities(tables: Tables) -> Iterator[Quantity]:
 
 def _work(tables: Tables, roles: set[str]) -> Iterator[tuple[str, str, pd.Series]]:
     """What some roles work for, the role, and how many of these each run has, however they ended."""
-    for activity in sorted(tables.activities, key=lambda own: own.work != "reading"):  # as summary.csv has them
-        if roles.intersection(activity.workers) and len(tables.rows(activity)):
-            counts = activity.count_work(tables)
-            yield from ((activity.work, role, counts) for role in activity.workers if role in roles)
-    if "publishes" in tables and roles.intersection(tables.publishes["group"]):
-        for group, counts in tables.count("publishes", ["group"]).groupby("group"):  # each group works for its own
-            if group in roles:
-                yield "message", group, counts.droplevel("group")
+    # In the order of summary.csv.
+    for activity in sorted(tables.activities, key=lambda own: (own.work != "reading", own.work == "message")):
+        if roles and len(tables.rows(activity)):
+            yield from ((activity.work, role, counts) for role, counts in activity.work_of(tables, roles).items())
 
 
 def _in_workload(samples: pd.DataFrame, workload: pd.DataFrame) -> pd.DataFrame:
@@ -97,15 +93,8 @@ def _has_all_machines(table: Table) -> bool:
 
 def _notes(tables: Tables, table: Table) -> list[str]:
     """What a reader has to know about the table."""
-    notes = [] if _has_all_machines(table) else [RADIO_ONLY]
-    if "publishes" in tables and len(tables.publishes) and not any(own.work for own in tables.activities):
-        ends = pd.DataFrame({"last": tables.whole("publishes").spans["end"],
-                             "run": tables.resources.groupby(RUN)["time_s"].max()})
-        for last, run in ends[ends["last"] < ends["run"] / 2].head(1).itertuples(index=False):
-            notes.append(f"The programs published nothing after {human(last, 's')} of a run of {human(run, 's')}. The "
-                         "figures include that idle time: to leave it out, shorten devices.duration or let waiting "
-                         "programs time out.")
-    return notes
+    return [*([] if _has_all_machines(table) else [RADIO_ONLY]),
+            *(note for own in tables.activities if len(tables.rows(own)) for note in own.energy_notes(tables))]
 
 
 def print_summary(tables: Tables, summary: pd.DataFrame) -> None:

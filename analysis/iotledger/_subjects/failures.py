@@ -19,10 +19,9 @@ from typing import TYPE_CHECKING, Any, Iterator, Mapping
 
 import pandas as pd
 
-from .._base.points import Point, yaml_value
+from .._base.points import yaml_value
 from .._base.text import noun
 from .._figures.report_page import Section, Table, sentence
-from .._store.measures import ATTACKED
 from . import balance
 from .outcomes import Activity
 from .subject import Subject
@@ -30,10 +29,6 @@ from .subject import Subject
 if TYPE_CHECKING:
     from .tables import Tables
 
-PREPARING = ("register", "topic-register", "topic-subscribe")  # operations
-OF_PLATFORM = "platform"  # round of the transactions of devices and applications
-# Events that explain no failure of others; `failed` is of a ledger's transactions.
-NO_REASONS = ("leader-elected", "commits-resumed", "connection-restored", "telemetry-heard", "failed", "log")
 LONGEST = 200  # characters of a reason
 TITLE = "what failed, and whom it hit"
 COLUMNS = ("failed", "how", "whom", "times")
@@ -56,63 +51,25 @@ class Failures(Subject):
 
 def find(tables: Tables) -> dict[int, str]:
     """What went wrong at the points of a sweep at which nothing worked: a line for each."""
-    ends = {activity: tables.whole(activity.name).ends for activity in tables.activities if activity.succeeded}
     events = dict(iter(tables.events.groupby("point")))
-    may_be_idle = tables.has_devices or "guests" in tables  # the ledger
     found = {}
     for point in tables.points:
-        own = {activity: rows[rows["point"] == point.number] for activity, rows in ends.items()}
-        if may_be_idle and tables.caliper.empty:
-            own = {activity: rows for activity, rows in own.items() if len(rows) or activity.name != "transactions"}
-        lines = [line for line in _judge(point, own, events.get(point.number, tables.events[:0])) if line is not None]
+        lines = []
+        for activity in (own for own in tables.activities if own.succeeded):
+            ends = activity.counted(tables.whole(activity.name).ends)
+            if (wanted := activity.wanted(tables, point, ends[ends["point"] == point.number])) is not None:
+                lines.append(_of_all(activity, wanted, activity.reasons(events.get(point.number, tables.events[:0]))))
         if lines and all(lines):
             found[point.number] = "; ".join(lines)
     return found
-
-
-def _judge(point: Point, ends: Mapping[Activity, pd.DataFrame], events: pd.DataFrame) -> Iterator[str | None]:
-    """A line for each table whose things all failed; nothing for one of which some worked, None for one without any."""
-    said = other_reasons(events)
-    has_platform = any(len(rows) for activity, rows in ends.items() if activity.chapter == "Platform")
-    for activity, rows in ends.items():
-        if activity.name == "operations":
-            yield _of_verification(point, activity, rows, said)
-        elif activity.name == "transactions":
-            rows = rows[rows["round"] != OF_PLATFORM] if has_platform else rows  # its tables tell what these are for
-            if len(rows):
-                yield _of_all(activity, rows, reasons_of_transactions(events))
-            elif not has_platform:
-                yield "no transaction was sent"
-        elif len(rows):
-            yield _of_all(activity, rows, said)
-
-
-def reasons_of_transactions(events: pd.DataFrame) -> Counter[str]:
-    """How many transactions failed with each error message."""
-    failed = events[(events["event"] == "failed") & (events["cause"] != "")]
-    return Counter(failed.groupby("cause", sort=False)["count"].sum().astype(int).to_dict())
-
-
-def other_reasons(events: pd.DataFrame) -> Counter[str]:
-    """How often each event occurred that may explain a failure."""
-    told = events[~events["event"].isin(NO_REASONS)]
-    return Counter(told["event"] + ": " + told["detail"])
-
-
-def _of_verification(point: Point, activity: Activity, ends: pd.DataFrame, said: Counter[str]) -> str | None:
-    ends = ends[~ends["outcome"].isin(ATTACKED)]
-    meant = ends[~ends["operation"].isin(PREPARING)]
-    if meant.empty and yaml_value(point.yaml)["keyVerification"]["rounds"] == 0:
-        meant = ends  # they are all that was wanted
-        if meant.empty or meant["is_good"].any():
-            return None
-    return _of_all(activity, meant, said) if len(meant) else _tell("no verification began", Counter(), said)
 
 
 def _of_all(told: Activity, ends: pd.DataFrame, reasons: Counter[str]) -> str:
     """A line if all of these failed, else nothing."""
     if ends["is_good"].any():
         return ""
+    if ends.empty:
+        return _tell(told.none_began, Counter(), reasons)
     count = int(ends["count"].sum())
     what = (f"none of {count:,} {told.nouns} {told.succeeded}" if count > 1 else
             f"not one {noun(count, told.nouns)} {told.succeeded.replace('were', 'was')}")
@@ -144,21 +101,15 @@ def rows_of(tables: Tables, most: int) -> list[list[str]]:
     @param most rows, the most frequent first
     """
     found = list(balance.failures(tables))
+    balanced = set(tables.balance[["point", "run", "group"]].itertuples(index=False, name=None))
     for told in (activity for activity in tables.activities if activity.succeeded):
-        name = told.name
-        ends = tables.whole(name).ends
-        bad = ends[~ends["is_good"]]
-        if name == "operations":
-            bad = bad[~bad["outcome"].isin(ATTACKED)]
-        elif name in ("telemetry", "publishes"):  # not in the balance of an earlier release, or with a real broker
-            keys = ["point", "run", *(["group"] if name == "publishes" else [])]
-            bad = bad[~pd.MultiIndex.from_frame(bad[keys]).isin(list(tables.balance[keys].itertuples(index=False)))]
-        what = bad["operation"] if name == "operations" else pd.Series(told.nouns, bad.index)
-        if name in ("transactions", "publishes"):
-            what = what + " of " + bad[told.group]
-        for (point, kind, how), own in bad.groupby(["point", what, pd.Series(_how(told, bad), bad.index, dtype=object)]):
-            found.append((int(own["count"].sum()), int(point), kind, how, own["whom"].unique()))
-    found.sort(key=lambda row: -row[0])
+        ends = told.counted(tables.whole(told.name).ends)
+        for flow, bad in told.flows(ends[~ends["is_good"]]):
+            # The balance lacks the messages of an earlier release, and those of a real broker.
+            bad = bad.loc[[(*run, told.balance_group(flow)) not in balanced for run in zip(bad["point"], bad["run"])]]
+            for (point, how), own in bad.groupby(["point", pd.Series(_how(told, bad), bad.index, dtype=object)]):
+                found.append((int(own["count"].sum()), int(point), told.label(flow), how, own["whom"].unique()))
+    found.sort(key=lambda row: (-row[0], *row[1:4]))
     organizations: dict[int, Mapping[str, str]] = {}
     rows = []
     for count, point, kind, how, whom in found[:most]:

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, Iterable, Iterator, Sequence
 import pandas as pd
 from rich.text import Text
 
+from .._base.points import Point, yaml_value
 from .._base.quantities import Quantity, has_intervals
 from .._base.text import human, interval, print_table
 from .._figures import figures, report_figures
@@ -43,7 +44,8 @@ class Operations(Activity):
     columns = ("operation", "source", "target", "outcome", "start_s", "end_s", "latency_s", "bytes",
                *(f"{part}_s" for part in PARTS))
     nouns, group, prefix, words, whom = "operations", "operation", "{}", ("operation", "outcome"), "source"
-    succeeded = "came to an answer"
+    succeeded, none_began = "came to an answer", "no verification began"
+    are_sequential, preparing = True, ("register", "topic-register", "topic-subscribe")
     work, workers = "operation", ("device", "broker")
 
     def ended(self, rows: pd.DataFrame) -> pd.Series:
@@ -51,6 +53,18 @@ class Operations(Activity):
 
     def is_good(self, rows: pd.DataFrame) -> pd.Series:
         return rows["outcome"].isin(ANSWERED)
+
+    def counted(self, rows: pd.DataFrame) -> pd.DataFrame:
+        return rows[~rows["outcome"].isin(ATTACKED)]
+
+    def wanted(self, tables: Tables, point: Point, ends: pd.DataFrame) -> pd.DataFrame | None:
+        meant = ends[~ends["operation"].isin(self.preparing)]
+        if meant.empty and yaml_value(point.yaml)["keyVerification"]["rounds"] == 0:  # only preparing was wanted
+            return None if ends.empty or ends["is_good"].any() else ends
+        return meant
+
+    def label(self, flow: str) -> str:
+        return flow
 
     def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series]:
         return {part: rows[f"{part}_s"] for part in PARTS}
@@ -90,7 +104,7 @@ class Operations(Activity):
     def cards(self, tables: Tables) -> Iterator[Card]:
         """How many operations there were, and how many failed: that a key was found to be wrong is an answer."""
         ends = tables.whole("operations").ends
-        failed = ends.loc[~ends["outcome"].isin((*ANSWERED, *ATTACKED)), "count"].sum()
+        failed = self.counted(ends).query("not is_good")["count"].sum()
         yield Card("operations", f"{ends['count'].sum():,}")
         yield Card("failed", f"{failed:,}", failed > 0)
 

@@ -5,10 +5,12 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from typing import TYPE_CHECKING, Iterator, Mapping, Sequence
 
 import pandas as pd
 
+from .._base.points import Point
 from .._base.quantities import Quantity
 from .._base.text import human, interval, print_table
 from .._figures import figures, report_figures
@@ -20,6 +22,14 @@ if TYPE_CHECKING:
     from .tables import Tables
 
 LATENCY_HEAD = ("mean latency", "p50", "p95", "p99", "max")
+# Events that explain no failure of others; `failed` is of a ledger's transactions.
+NO_REASONS = ("leader-elected", "commits-resumed", "connection-restored", "telemetry-heard", "failed", "log")
+
+
+def other_reasons(events: pd.DataFrame) -> Counter[str]:
+    """How often each event occurred that may explain a failure."""
+    told = events[~events["event"].isin(NO_REASONS)]
+    return Counter(told["event"] + ": " + told["detail"])
 
 
 class Activity(Subject):
@@ -36,10 +46,15 @@ class Activity(Subject):
     ratio = "success"  # the quantity that is 1 for a success, else 0
     good, bad = "succeeded", "failed"  # as heads of columns and cards
     succeeded = ""  # as in "none of 7 messages arrived"; empty: another table tells of the same failures
+    none_began = ""  # what is reported if `wanted` has no rows
     title = heading = note = ""  # of a flow's table in the terminal, and of its section; {} as in `prefix`
 
     work = ""  # what energy is stated for; empty: for nothing
     workers: Sequence[str] = ()  # the roles that work for it
+
+    are_messages = False  # whether the message balance has the causes of their failures
+    are_sequential = False  # whether each begins when the one before it has ended, so that no queue can grow
+    preparing: Sequence[str] = ()  # flows that only prepare the others
 
     def ended(self, rows: pd.DataFrame) -> pd.Series:
         """When each ended [s]; no number for what takes no time."""
@@ -48,6 +63,34 @@ class Activity(Subject):
     def is_good(self, rows: pd.DataFrame) -> pd.Series:
         """Whether each succeeded."""
         return rows["outcome"] == OK
+
+    def is_answered(self, rows: pd.DataFrame) -> pd.Series:
+        """Whether each has a latency, even if it failed."""
+        return self.is_good(rows)
+
+    def counted(self, rows: pd.DataFrame) -> pd.DataFrame:
+        """The rows, or the `ends`, that can succeed or fail."""
+        return rows
+
+    def wanted(self, tables: Tables, point: Point, ends: pd.DataFrame) -> pd.DataFrame | None:
+        """Those of a point's `ends` of which at least one must succeed; None if the point needs none."""
+        return ends if len(ends) else None
+
+    def reasons(self, events: pd.DataFrame) -> Counter[str]:
+        """How often each possible explanation of a failure occurred."""
+        return other_reasons(events)
+
+    def label(self, flow: str) -> str:
+        """What the rows of a flow are called in the list of failures."""
+        return f"{self.nouns} of {flow}" if self.group else self.nouns
+
+    def flow_name(self, tables: Tables, flow: str) -> str:
+        """What a condition calls a flow."""
+        return flow if self.group else self.prefix
+
+    def balance_group(self, flow: str) -> str:
+        """The group of the message balance that has the messages of a flow, if any."""
+        return flow if self.are_messages else ""
 
     def stages(self, rows: pd.DataFrame) -> Mapping[str, pd.Series]:
         """What each latency is made of [s], by the names of PART_NAMES; no number where the result does not tell."""
@@ -60,6 +103,15 @@ class Activity(Subject):
     def count_work(self, tables: Tables) -> pd.Series:
         """How much of `work` each run has, however it ended, by point and run."""
         return tables.count(self.name)
+
+    def work_of(self, tables: Tables, roles: set[str]) -> dict[str, pd.Series]:
+        """The same for each of some roles that works for it."""
+        workers = [role for role in self.workers if role in roles]
+        return dict.fromkeys(workers, self.count_work(tables)) if workers else {}
+
+    def energy_notes(self, tables: Tables) -> Iterator[str]:
+        """What a reader of the energy table has to know."""
+        return iter(())
 
     def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
         for flow, own in self.flows(rows):

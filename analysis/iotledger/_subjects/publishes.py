@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Iterator
 
 import pandas as pd
 
+from .._base.text import human
 from .._figures.report_page import Card, Section
 from . import course, events
 from .outcomes import Activity
@@ -17,6 +18,7 @@ if TYPE_CHECKING:
     from .tables import Tables
 
 UNFINISHED = "unfinished"  # the outcome of a message that was still under way at the end
+ACKS = ".publish"  # after the name of a group whose deliveries are a flow too
 
 
 class Publishes(Activity):
@@ -30,12 +32,31 @@ class Publishes(Activity):
     title, heading = "messages of {}, until the broker's acknowledgement (QoS 0: until sent)", "Messages of {}"
     note = ("From the call until the broker's acknowledgement; with QoS 0, until the connection had the message. "
             "Messages that were still under way at the end are left out.")
+    are_messages, work = True, "message"
 
     def prepare(self, tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:
         return rows[rows["outcome"] != UNFINISHED]
 
     def ended(self, rows: pd.DataFrame) -> pd.Series[float]:
         return rows["start_s"] + rows["latency_s"].fillna(0.0)
+
+    def flow_name(self, tables: Tables, flow: str) -> str:
+        return flow + ACKS * bool((tables.deliveries["group"] == flow).any())
+
+    def work_of(self, tables: Tables, roles: set[str]) -> dict[str, pd.Series]:
+        """Each group works for its own messages."""
+        return {str(group): counts.droplevel("group")
+                for group, counts in tables.count(self.name, ["group"]).groupby("group") if group in roles}
+
+    def energy_notes(self, tables: Tables) -> Iterator[str]:
+        if any(own.work for own in tables.activities if own is not self):
+            return
+        ends = pd.DataFrame({"last": tables.whole(self.name).spans["end"],
+                             "run": tables.resources.groupby(["point", "run"])["time_s"].max()})
+        for last, run in ends[ends["last"] < ends["run"] / 2].head(1).itertuples(index=False):
+            yield (f"The programs published nothing after {human(last, 's')} of a run of {human(run, 's')}. The "
+                   "figures include that idle time: to leave it out, shorten devices.duration or let waiting "
+                   "programs time out.")
 
     def cards(self, tables: Tables) -> Iterator[Card]:
         if len(tables.publishes):

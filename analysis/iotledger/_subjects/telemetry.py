@@ -30,9 +30,13 @@ class Telemetry(Activity):
     title = "telemetry: a message counts once for each of its subscribers"
     heading, note = "Telemetry", "From publish to receipt. A message counts once for each of its subscribers."
     work, workers = "reading", ("publisher", "subscriber", "broker")
+    are_messages = True
 
     def ended(self, rows: pd.DataFrame) -> pd.Series:
         return message_ended(rows)
+
+    def balance_group(self, flow: str) -> str:
+        return "publisher"
 
     def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series]:
         return {"to-broker": rows["to_broker_s"], "in-broker": rows["in_broker_s"],

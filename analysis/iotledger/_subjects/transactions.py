@@ -5,11 +5,13 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from typing import TYPE_CHECKING, Iterator, Sequence
 
 import numpy as np
 import pandas as pd
 
+from .._base.points import Point
 from .._base.quantities import Quantity, has_intervals
 from .._base.text import print_table
 from .._figures import figures, report_figures
@@ -27,7 +29,8 @@ STEPS = 100  # of a distribution, of which there may be many
 NOUN = "transactions"
 LAST_STAGE = "The last stage ends when the client has the commit status."
 OF_DEVICES = "devices"  # the round of devices that users programmed
-OTHER_ROUNDS = (OF_DEVICES, "platform", "keyVerification")  # that are no workload's, and so not in caliper.csv
+OF_PLATFORM = "platform"  # that of the platform's devices and applications
+OTHER_ROUNDS = (OF_DEVICES, OF_PLATFORM, "keyVerification")  # that are no workload's, and so not in caliper.csv
 # The stages of a transaction, each with the column of its end. The summary's `commit` is the sum of the last three.
 STAGES = {"retry": "attempt_s", "endorse": "endorsed_s", "submit": "ordered_s", "cut": "cut_s", "agree": "agreed_s",
           "validate": "committed_s"}
@@ -40,7 +43,7 @@ class Transactions(Activity):
     columns = ("round", "client", "operation", "kind", "code", "channel", "submit_s", "endorsed_s", "ordered_s",
                "committed_s", "end_s", "latency_s", "envelope_bytes", "block", "attempt_s")
     nouns, group, prefix, begin, words, whom = NOUN, "round", "{}", "submit_s", ("round", "code"), "client"
-    succeeded = "succeeded"
+    succeeded, none_began = "succeeded", "no transaction was sent"
     work, workers = "transaction", ("client", "peer", "orderer")
 
     def prepare(self, tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:
@@ -57,6 +60,20 @@ class Transactions(Activity):
 
     def is_good(self, rows: pd.DataFrame) -> pd.Series:
         return rows["success"]
+
+    def is_answered(self, rows: pd.DataFrame) -> pd.Series:
+        return rows["success"] | rows["committed_s"].notna()  # a conflict is an answer too
+
+    def wanted(self, tables: Tables, point: Point, ends: pd.DataFrame) -> pd.DataFrame | None:
+        """Without the platform's, whose own tables say what they are for. Programs need not call the ledger at all."""
+        has_platform = any((tables.whole(own.name).ends["point"] == point.number).any()
+                           for own in tables.activities if own.chapter == "Platform")
+        ends = ends[ends["round"] != OF_PLATFORM] if has_platform else ends
+        may_be_idle = has_platform or (tables.caliper.empty and (tables.has_devices or "guests" in tables))
+        return None if ends.empty and may_be_idle else ends
+
+    def reasons(self, events: pd.DataFrame) -> Counter[str]:
+        return error_messages(events)
 
     def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series]:
         is_read = rows["kind"] == "read"
@@ -131,6 +148,12 @@ class Transactions(Activity):
             yield from slowest.show(tables, self, rows, LAST_STAGE)
         yield from course.over_time(tables, self)
         yield from course.show_slowest(tables, self, ["round", "operation", "client"])
+
+
+def error_messages(events: pd.DataFrame) -> Counter[str]:
+    """How many transactions failed with each error message."""
+    failed = events[(events["event"] == "failed") & (events["cause"] != "")]
+    return Counter(failed.groupby("cause", sort=False)["count"].sum().astype(int).to_dict())
 
 
 def _is_ever_positive(tables: Tables, quantity: Quantity) -> bool:
