@@ -61,35 +61,37 @@ DescribeScenario(const std::vector<SectionDescription>& others)
     // clang-format off
     section.keys = {
         Own("name", Form::TEXT, "scenario",
-            "Name of the scenario, and of the folder with its results. Without this key, the "
-            "scenario has the name of its file.").NotSwept(),
-        Own("seed", Form::COUNT, "1", "Seed of all random streams.").UpTo(LARGEST_SEED),
+            "Name of the scenario and of its results folder. Default: the name of the scenario "
+            "file.").NotSwept(),
+        Own("seed", Form::COUNT, "1", "Seed of all random number streams.").UpTo(LARGEST_SEED),
         Own("timeLimit", Form::TIME, "86400s",
-            "Simulated time at which a run ends, whatever it still waits for. If the scenario's "
-            "durations and timeouts add up to more than half a day, the default is one day more "
-            "than their sum.")
+            "Simulated time at which a run ends, even if operations are still pending. If the "
+            "scenario's durations and timeouts add up to more than half a day, the default is "
+            "their sum plus one day.")
             .AtLeast(NanoSeconds(1)),
         Own("include", Form::TEXT, "",
-            "Another scenario file. Its keys hold where this file does not set them.").NotSwept(),
+            "Another scenario file to use as a base. Keys in this file override those of the "
+            "included file.").NotSwept(),
         Structure("sweep", Shape::OWN, "a map",
-            "Keys with lists of values to try. Every combination of the values is a point of the "
-            "sweep."),
+            "Parameter sweep: keys with lists of values. Each combination of values is one point "
+            "of the sweep."),
         Own("sweep.repetitions", Form::COUNT, "1",
-            "How often each point is run, with different random streams each time."),
+            "Number of runs per point, each with different random numbers."),
         Structure("faults", Shape::LIST, "a list of faults such as [{ type: crash, node: broker }]",
-            "What goes wrong in a run: failures, attacks and planned changes."),
+            "Faults to inject during a run: failures, attacks and planned changes."),
         Own("faults[].type", Form::CHOICE, "tamper-key",
-            "Kind of the fault. The table of faults says which other fields it has.")
+            "Type of the fault. The table of faults lists the other fields of each type.")
             .WithChoices({faults.begin(), faults.end()}),
         Own("faults[].at", Form::TIME, "0s",
-            "When the fault begins, counted from the start of the run. In a scenario with a "
-            "ledger, faults of a node count from when the chaincode can be called."),
+            "Start time of the fault, measured from the start of the run. In a scenario with a "
+            "ledger, node faults are timed from when the chaincode can be invoked."),
         Own("faults[].until", Form::TIME, "0s",
-            "When the fault ends, counted as at is. Default: never.").Optional(),
+            "End time of the fault, measured from the same moment as the field at. Default: the "
+            "fault never ends.").Optional(),
         Own("faults[].node", Form::TEXT, "leader",
-            "Node that has the fault. A glob such as peer*.org3 stands for every node that it "
-            "matches and that can have the fault; with crash, for its peers and orderers alone if "
-            "it matches some. leader is the orderer that leads at that time."),
+            "Affected node. A glob such as peer*.org3 selects all matching nodes to which the "
+            "fault can apply. If the glob of a crash matches any peers or orderers, it selects "
+            "only those. leader means the orderer that is the Raft leader at that time."),
     };
     // clang-format on
     for (const auto& fault : faults)

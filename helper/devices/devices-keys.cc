@@ -91,29 +91,33 @@ DescribeDevices()
     section.keys = {
         Structure("devices", Shape::NAMED, "a map of groups by name, such as { meter: { program: plant:meter } } "
             "(a number of devices is keyVerification.devices)",
-            "Groups of devices that run programs of your own, by name. The devices of the group "
-            "meter are called meter1, meter2 …, and meter is their role in hosts."),
+            "Groups of programmed devices, by name. Each device runs a program that you write. The "
+            "devices of a group meter are named meter1, meter2 …, and have the role meter in "
+            "hosts."),
         Own("devices.duration", Form::TIME, "3600s",
-            "How long the programs may run. With a ledger it counts from when the chaincode can be "
-            "called; with a platform, from when applications begin to ask.")
+            "Maximum run time of the device programs. With a ledger, it is measured from when the "
+            "chaincode can be invoked; with a platform, from when applications start to send "
+            "requests.")
             .AtLeast(NanoSeconds(1)),
         Own("devices.startSpread", Form::TIME, "1s",
-            "Each device connects, and its program begins, at a time that is drawn uniformly from "
-            "zero to this."),
+            "Each device connects and starts its program at a random time, drawn uniformly between "
+            "0 and this value."),
         Own("devices.*.program", Form::TEXT, "",
-            "What each device of the group does. A script may give it instead.")
+            "Program (a plug-in) that each device of the group runs. A Python script can pass it "
+            "as an argument instead.")
             .OrOwn(OWN_DEVICES.kind),
-        OwnParameters("devices.*.parameters", "that program"),
-        Own("devices.*.count", Form::COUNT, "1", "How many devices.").UpTo(1'000'000),
+        OwnParameters("devices.*.parameters", "the program"),
+        Own("devices.*.count", Form::COUNT, "1", "Number of devices in the group.").UpTo(1'000'000),
         Own("devices.*.lastingSession", Form::FLAG, "false",
-            "Whether the broker keeps a device's session while it is away. Messages of QoS 1 and 2 "
-            "then outlast a lost connection, in both directions."),
+            "Whether the devices use persistent sessions, which the broker keeps while a device is "
+            "disconnected. QoS 1 and 2 messages then survive a lost connection, in both "
+            "directions."),
         Own("devices.*.keys", Form::FLAG, "true",
-            "With keyVerification: whether the devices take part in it. They then have keys, "
-            "answer as witnesses, and can verify keys."),
+            "Whether the devices take part in the protocol of the section keyVerification, if "
+            "there is one. They then have keys, answer as witnesses, and can verify keys."),
         Own("devices.*.ledger", Form::FLAG, "true",
-            "With fabric or platform: whether the devices are clients of the ledger, each with an "
-            "identity of the next organisation in turn."),
+            "Whether the devices are ledger clients, if the scenario has the section fabric or "
+            "platform. They are assigned round-robin to the organizations."),
     };
     // clang-format on
     section.tables = {DeviceRow::Describe(), PublishRow::Describe()};

@@ -33,68 +33,75 @@ DescribeFabric()
         Attribute("fabric.version", "FabricPeer", "Version").WithChoices({"2.4", "2.5", "3.1"}),
         Structure("fabric.organizations", Shape::LIST,
             "a list of organisations such as [{ name: Org1, peers: 2 }]",
-            "Organisations with their peers. Default: Org1 and Org2 with two peers each."),
+            "Organizations and their peers. Default: Org1 and Org2, with two peers each."),
         Own("fabric.organizations[].name", Form::TEXT, "",
-            "Name of the organisation, such as Org1.").Required(),
-        Own("fabric.organizations[].peers", Form::COUNT, "1", "How many peers it runs.")
+            "Name of the organization, such as Org1.").Required(),
+        Own("fabric.organizations[].peers", Form::COUNT, "1",
+            "Number of peers in the organization.")
             .UpTo(MOST_SERVERS),
         Own("fabric.organizations[].msp", Form::TEXT, "",
-            "Identifier of its membership service provider (MSP). Default: its name followed by "
-            "MSP, such as Org1MSP."),
+            "ID of the organization's membership service provider (MSP). Default: its name "
+            "followed by MSP, such as Org1MSP."),
         Structure("fabric.organizations[].policies", Shape::OWN, "a map",
-            "Its policies by name (Readers, Writers, Admins, Endorsement). The others are those of "
-            "fabric-samples' test network. none: the organisation lacks this policy.").Optional(),
+            "The organization's policies by name (Readers, Writers, Admins, Endorsement). Omitted "
+            "policies are those of the fabric-samples test network. The value none removes a "
+            "policy.").Optional(),
         Structure("fabric.organizations[].roles", Shape::TEXTS,
             "a list of roles such as [admin, writer, reader]",
-            "Roles that the workload's clients of this organisation have, in turn: admin, client, "
-            "or an organisational unit such as writer, which policies name 'Org1MSP:writer'. "
-            "Default: client.").Optional(),
+            "Roles that are assigned round-robin to this organization's workload clients: admin, "
+            "client, or an organizational unit such as writer, which policies refer to as "
+            "'Org1MSP:writer'. Default: client.").Optional(),
         Structure("fabric.organizations[].channels", Shape::TEXTS,
             "a list of channels such as [mychannel1]",
-            "Channels that the organisation is a member of. Its peers join them, and its clients "
+            "Channels that the organization is a member of. Its peers join them, and its clients "
             "use them. Default: all.").Optional(),
         Own("fabric.orderers", Form::COUNT, "3",
-            "Number of orderers. They agree on the order of transactions by Raft.")
+            "Number of orderers. They use Raft for consensus.")
             .UpTo(MOST_SERVERS),
         Own("fabric.channel", Form::TEXT, "mychannel",
-            "Name of the channel. Several channels have this name with their number: mychannel1, "
-            "mychannel2 …"),
-        Own("fabric.channels", Form::COUNT, "1", "How many channels there are.").UpTo(MOST_SERVERS),
-        Own("fabric.chaincode", Form::CHOICE, "asset-transfer-basic", "Chaincode on every channel.")
+            "Name of the channel. Multiple channels are numbered: mychannel1, mychannel2 …"),
+        Own("fabric.channels", Form::COUNT, "1", "Number of channels.").UpTo(MOST_SERVERS),
+        Own("fabric.chaincode", Form::CHOICE, "asset-transfer-basic",
+            "Chaincode that is deployed on every channel.")
             .WithChoices({"asset-transfer-basic", "iot-service-platform"})
             .OrOwn(OWN_CHAINCODES.kind, "chaincodeParameters"),
-        OwnParameters("fabric.chaincodeParameters", "your own chaincode"),
+        OwnParameters("fabric.chaincodeParameters", "the chaincode plug-in"),
         Own("fabric.chaincodeName", Form::TEXT, "none",
-            "Name that the chaincode is installed by, as transactions carry it. none: its own "
-            "name."),
+            "Name under which the chaincode is installed, and which transactions contain. none: "
+            "the chaincode's own name."),
         Own("fabric.policy", Form::TEXT, "MAJORITY",
-            "Endorsement policy: ANY, ALL or MAJORITY of the organisations, or a signature policy "
+            "Endorsement policy: ANY, ALL or MAJORITY of the organizations, or a signature policy "
             "such as AND('Org1MSP.peer', 'Org2MSP.peer')."),
         Structure("fabric.policies", Shape::OWN, "a map",
-            "Policies of the channels by group (Channel, Orderer, Application) and name, such as "
-            "{ Application: { Readers: ANY Readers } }. The others are Fabric's defaults."),
+            "Channel policies by group (Channel, Orderer, Application) and name, such as { "
+            "Application: { Readers: ANY Readers } }. Omitted policies have Fabric's defaults."),
         Structure("fabric.acls", Shape::OWN, "a map",
-            "Policies that guard a peer's resources, such as { event/Block: "
-            "/Channel/Application/Writers }. The others are Fabric's defaults."),
+            "Access control lists: the policy for each resource of a peer, such as { event/Block: "
+            "/Channel/Application/Writers }. Omitted resources have Fabric's defaults."),
         Own("fabric.BatchTimeout", Form::TIME, "2s",
-            "Longest time from the first message of a block until the block is cut.")
+            "Batch timeout: the maximum time from the first transaction of a block until the block "
+            "is cut.")
             .AtLeast(MicroSeconds(1)),
         Own("fabric.BatchSize.MaxMessageCount", Form::COUNT, "500",
-            "Largest number of messages in a block."),
+            "Maximum number of transactions in a block."),
         Own("fabric.BatchSize.AbsoluteMaxBytes", Form::SIZE, "10MB",
-            "Largest message that an orderer takes."),
+            "Maximum size of a transaction that an orderer accepts."),
         Own("fabric.BatchSize.PreferredMaxBytes", Form::SIZE, "2MB",
-            "Largest size of a block. Only a single message that is larger makes a larger block."),
-        Own("fabric.EtcdRaft.TickInterval", Form::TIME, "500ms", "Raft's unit of time.")
+            "Preferred maximum size of a block. A transaction that exceeds it gets a block of its "
+            "own."),
+        Own("fabric.EtcdRaft.TickInterval", Form::TIME, "500ms",
+            "Duration of a tick, which is Raft's unit of time.")
             .AtLeast(MilliSeconds(1)), // every orderer has an event at each tick
         Own("fabric.EtcdRaft.ElectionTick", Form::COUNT, "10",
-            "Number of ticks without the leader after which an election begins."),
+            "Election timeout: the number of ticks without a message from the leader before a "
+            "follower starts an election."),
         Own("fabric.EtcdRaft.HeartbeatTick", Form::COUNT, "1",
-            "Number of ticks between two heartbeats."),
+            "Number of ticks between the leader's heartbeats."),
         Own("fabric.EtcdRaft.MaxInflightBlocks", Form::COUNT, "5",
-            "Largest number of blocks that are proposed and not yet agreed on."),
+            "Maximum number of blocks that the leader has proposed and that have not reached "
+            "consensus yet."),
         Own("fabric.EtcdRaft.SnapshotIntervalSize", Form::SIZE, "16MB",
-            "Size of the blocks between two snapshots."),
+            "Total size of blocks after which an orderer takes the next Raft snapshot."),
         Attribute("fabric.validatorPoolSize", "FabricPeer", "ValidatorPoolSize"),
         Attribute("fabric.limits.endorserService", "FabricPeer", "EndorserConcurrency"),
         Attribute("fabric.limits.deliverService", "FabricPeer", "DeliverConcurrency"),
@@ -107,7 +114,8 @@ DescribeFabric()
         Attribute("fabric.gossip.blockGossipEnabled", "FabricPeer", "BlockGossip"),
         Own("fabric.gossip.orgLeader", Form::CHOICE, "every",
             "Which peers pull blocks from an orderer: every peer, or only the first of each "
-            "organisation. The others then get the blocks from it by gossip.").WithChoices({"every",
+            "organization. With first, the other peers receive the blocks from that peer by "
+            "gossip.").WithChoices({"every",
             "first"}),
         Attribute("fabric.gossip.publishStateInfoInterval", "FabricPeer",
             "PublishStateInfoInterval").OnlyWith({{"fabric.gossip.enabled", "true"}}),
@@ -127,27 +135,32 @@ DescribeFabric()
         Attribute("fabric.gossip.propagatePeerNum", "FabricPeer", "PropagatePeerNum")
             .OnlyWith({{"fabric.gossip.enabled", "true"}}),
         Own("fabric.configtx", Form::TEXT, "none",
-            "A configtx.yaml. Its profile gives the values that this section does not set.")
+            "Path of a configtx.yaml to read the configuration from. Keys in this section override "
+            "its values.")
             .NotSwept(),
-        Own("fabric.profile", Form::TEXT, "none", "Name of the profile in that file.").NotSwept(),
+        Own("fabric.profile", Form::TEXT, "none",
+            "Name of the profile to use in the file fabric.configtx.").NotSwept(),
         Own("fabric.ordererProfile", Form::TEXT, "none",
-            "Profile of the orderers' system channel in that file, if the file is for Fabric "
-            "before 2.3. none: the only profile that has the consortium of the channel's profile.")
+            "Profile of the orderers' system channel in the file fabric.configtx, if that file is "
+            "for Fabric before 2.3. none: the only profile that defines the consortium named in "
+            "the channel's profile.")
             .NotSwept(),
         Own("fabric.costs", Form::TEXT, "none",
-            "What the work of Fabric's programs costs: the name of a measured profile "
-            "(epyc-2-core), or a file. none: the defaults of the cost classes.").As(Shape::PROFILE),
+            "Cost profile, which gives the processing times of Fabric's programs: the name of a "
+            "measured profile (epyc-2-core), or a file. none: the built-in defaults.")
+            .As(Shape::PROFILE),
         Own("faults[].lie", Form::CHOICE, "alter",
-            "What a compromised orderer does. alter: it changes a transaction in the blocks that "
-            "it delivers. rehash: it also computes the hash of the block anew. sign: it also signs "
-            "the block anew. withhold: it delivers no blocks. omit: it acknowledges transactions "
-            "and does not order them.").WithChoices({"alter", "rehash", "sign", "withhold",
+            "Behavior of a compromised orderer. alter: it changes a transaction in the blocks that "
+            "it delivers. rehash: it also recomputes the block's hash. sign: it also signs the "
+            "block again. withhold: it delivers no blocks. omit: it acknowledges transactions but "
+            "does not order them.").WithChoices({"alter", "rehash", "sign", "withhold",
             "omit"}),
         Own("faults[].forgery", Form::CHOICE, "results",
-            "What a client does to endorsed transactions (forge-endorsement). results: it adds a "
-            "write that nobody endorsed. signature: it signs in an endorser's name with its own "
-            "key. authority: it has a false authority certify an endorser. omission: it leaves an "
-            "endorsement out.").WithChoices({"results", "signature", "authority", "omission"}),
+            "How a client tampers with endorsed transactions (forge-endorsement). results: it adds "
+            "a write that nobody endorsed. signature: it signs in an endorser's name with its own "
+            "key. authority: it uses an endorser certificate from a fake certificate authority. "
+            "omission: it removes an endorsement.")
+            .WithChoices({"results", "signature", "authority", "omission"}),
     };
     section.roles = {
         {"client", {"client*"}, true, {"expire", "revoke", "forge-endorsement", "replay"}},
@@ -157,20 +170,21 @@ DescribeFabric()
     };
     section.faults = {
         {"add-consenter", Target::ROLES, "an orderer or leader", {},
-            "An administrator adds an orderer that was removed to the consenters of all channels."},
+            "An administrator adds a previously removed orderer to the consenters of all "
+            "channels."},
         {"compromise", Target::ROLES, "an orderer or leader", {"lie", "until"},
-            "An orderer lies to peers or clients.", true},
+            "An orderer deceives peers or clients, as selected by the field lie.", true},
         {"expire", Target::ROLES, "a client", {},
-            "The certificate of a client of the ledger expires.", true},
+            "The certificate of a ledger client expires.", true},
         {"forge-endorsement", Target::ROLES, "a client", {"forgery", "until"},
-            "A client changes transactions after they are endorsed.", true},
+            "A client tampers with transactions after they have been endorsed.", true},
         {"remove-consenter", Target::ROLES, "an orderer or leader", {"until"},
             "An administrator removes an orderer from the consenters of all channels, and adds it "
-            "again at until."},
+            "again at the time until."},
         {"replay", Target::ROLES, "a client", {"until"},
-            "A client submits every valid transaction once more.", true},
+            "A client submits every valid transaction a second time.", true},
         {"revoke", Target::ROLES, "a client", {},
-            "The certificate of a client of the ledger is revoked on its channels.", true},
+            "The certificate of a ledger client is revoked on all its channels.", true},
     };
     section.events = {
         {"load-began", "The chaincode can be invoked. The times of faults count from here."},
@@ -281,7 +295,7 @@ TransactionRow::Describe()
         Column("end_s", &Row::ended, "s", "When the transaction ended."),
         Column("latency_s", &Row::latency, "s", "Time from submit_s to end_s."),
         Column("block", &Row::block, "",
-            "Number of its block in its channel. Empty if committed_s is."),
+            "Number of its block in its channel. Empty if committed_s is empty."),
         Column("code", &Row::code, "",
             "VALID or another TxValidationCode for a write, OK for a read, or the gRPC status of "
             "the call that failed."),

@@ -28,19 +28,21 @@ LedgerCourse::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<LedgerCourse>()
             .AddAttribute("SettleTime",
-                          "Time for channels to come up before the chaincode is defined, and for "
-                          "peers to be at rest before the workload starts",
+                          "Startup delay, which is applied twice: for the channels to start before "
+                          "the chaincode is defined, and for the peers to become idle before the "
+                          "workload starts.",
                           TimeValue(Seconds(5)),
                           MakeTimeAccessor(&LedgerCourse::m_settleTime),
                           MakeTimeChecker(Time()))
             .AddAttribute("RetryInterval",
-                          "Time after which what failed, or is not there yet, is tried again",
+                          "Interval at which startup steps are retried, and at which the run polls "
+                          "the peers while it waits for them.",
                           TimeValue(MilliSeconds(500)),
                           MakeTimeAccessor(&LedgerCourse::m_retryInterval),
                           MakeTimeChecker(MilliSeconds(1)))
             .AddAttribute("Patience",
-                          "Time that peers get to commit what others have when the workload ends, "
-                          "and that defining the chaincode may take on each channel",
+                          "Timeout for defining the chaincode on each channel, and for all peers "
+                          "to commit the same blocks after the workload has ended.",
                           TimeValue(Seconds(30)),
                           MakeTimeAccessor(&LedgerCourse::m_patience),
                           MakeTimeChecker(Time()));

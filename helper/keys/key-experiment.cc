@@ -61,74 +61,83 @@ KeyExperiment::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<KeyExperiment>()
             .AddAttribute("Devices",
-                          "Number of devices",
+                          "Number of devices.",
                           UintegerValue(3),
                           MakeUintegerAccessor(&KeyExperiment::m_count),
                           MakeUintegerChecker<uint32_t>(MIN_DEVICES, MAX_DEVICES))
             .AddAttribute("Payload",
-                          "Data sent in a round [B] (default: 1 MB, paper section 5.1 B)",
+                          "Size of the data sent in each round [B]. Default: 1 MB, as in section "
+                          "5.1 B of the protocols' paper.",
                           UintegerValue(1048576),
                           MakeUintegerAccessor(&KeyExperiment::m_payload),
                           // An MQTT packet holds at most 268,435,455 B (MQTT 3.1.1, 2.2.3).
                           MakeUintegerChecker<uint64_t>(1, 268000000))
             .AddAttribute("Rounds",
-                          "Number of verification and send rounds",
+                          "Number of rounds. In each round, one device verifies a key and sends "
+                          "data.",
                           UintegerValue(20),
                           MakeUintegerAccessor(&KeyExperiment::m_rounds),
                           MakeUintegerChecker<uint32_t>(0, 1'000'000))
             .AddAttribute("VerificationTimeout",
-                          "How long a sender waits for the answers of all devices",
+                          "Timeout for a sender to receive the answers of all devices that it has "
+                          "asked.",
                           TimeValue(Seconds(30)),
                           MakeTimeAccessor(&KeyExperiment::m_verificationTimeout),
                           MakeTimeChecker(NanoSeconds(1)))
             .AddAttribute("OperationTimeout",
-                          "How long nothing may end before what is under way is given up",
+                          "Inactivity timeout: if the run makes no progress for this long, pending "
+                          "operations are abandoned and the run continues.",
                           TimeValue(Seconds(600)),
                           MakeTimeAccessor(&KeyExperiment::m_operationTimeout),
                           MakeTimeChecker(MilliSeconds(1)))
             .AddAttribute("Freshness",
-                          "How old data may be when it comes: it carries the time and a nonce, and "
-                          "what comes later or again is refused; 0s: it carries neither, as in "
-                          "the paper",
+                          "Replay protection: the maximum age of data when it arrives. The data "
+                          "carries a timestamp and a nonce, and recipients refuse older or "
+                          "duplicate data. 0s: no timestamp or nonce, as in the protocols' paper.",
                           TimeValue(Time()),
                           MakeTimeAccessor(&KeyExperiment::m_freshness),
                           MakeTimeChecker(Time()))
             .AddAttribute("StartSpread",
-                          "Devices connect at times drawn uniformly from zero to this",
+                          "Each device connects at a random time, drawn uniformly between 0 and "
+                          "this value.",
                           TimeValue(Seconds(1)),
                           MakeTimeAccessor(&KeyExperiment::m_startSpread),
                           MakeTimeChecker(Time()))
             .AddAttribute("Registration",
-                          "How devices register: together, sequential or provisioned",
+                          "How devices register their keys. together: each device registers as "
+                          "soon as it has connected. sequential: they register one after another, "
+                          "once all have connected. provisioned: all keys are installed in "
+                          "advance.",
                           StringValue("together"),
                           MakeStringAccessor(&KeyExperiment::m_registration),
                           MakeStringChecker())
             .AddAttribute(
                 "DataSendEnds",
-                "When a datasend ends: when its recipient has decrypted, or when everyone "
-                "has tried to",
+                "When a datasend operation ends. recipient: when the recipient has decrypted the "
+                "data. everyone: when all devices have tried to decrypt it.",
                 StringValue("recipient"),
                 MakeStringAccessor(&KeyExperiment::m_dataSendEnds),
                 MakeStringChecker())
             .AddAttribute("KeyType",
-                          "What keys devices and topics have: rsa, or the post-quantum ml-kem-512, "
-                          "ml-kem-768 or ml-kem-1024",
+                          "Key algorithm of devices and topics: rsa, or the post-quantum "
+                          "ml-kem-512, ml-kem-768 or ml-kem-1024.",
                           StringValue("rsa"),
                           MakeStringAccessor(&KeyExperiment::m_keyType),
                           MakeStringChecker())
             .AddAttribute("RsaBits",
-                          "Size of the devices' RSA keys [bit]",
+                          "Size of the devices' RSA keys [bit].",
                           UintegerValue(2048),
                           MakeUintegerAccessor(&KeyExperiment::m_rsaBits),
                           MakeUintegerChecker<uint32_t>(512, 4096))
             .AddAttribute("Aes",
-                          "How data is encrypted: aes-128-gcm, aes-256-gcm, aes-128-cbc or "
-                          "aes-256-cbc",
+                          "Cipher that encrypts the data: aes-128-gcm, aes-256-gcm, aes-128-cbc or "
+                          "aes-256-cbc.",
                           StringValue("aes-256-gcm"),
                           MakeStringAccessor(&KeyExperiment::m_aes),
                           MakeStringChecker())
             .AddAttribute("Qos",
-                          "MQTT quality of service of the devices' messages",
+                          "MQTT quality of service (QoS) of the devices' messages. It is also the "
+                          "default for the groups in traffic and for device programs.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&KeyExperiment::m_qos),
                           MakeUintegerChecker<uint8_t>(0, 2));

@@ -50,36 +50,36 @@ DescribeKeyVerification()
         Attribute("keyVerification.protectTopicKey", "SscpRegistry", "ProtectTopicKey")
             .OnlyWith({sscp}),
         Own("keyVerification.verification.type", Form::CHOICE, "broadcast",
-            "How a sender verifies a key. Short form: `verification: quorum`.")
+            "Strategy with which a sender verifies a key. Short form: `verification: quorum`.")
             .WithChoices({"broadcast", "quorum", "cached", "digest", "ledger", "none"})
             .OrOwn(OWN_VERIFICATIONS.kind),
-        OwnParameters("keyVerification.verification.parameters", "your own strategy"),
+        OwnParameters("keyVerification.verification.parameters", "the strategy plug-in"),
         Attribute("keyVerification.verification.witnesses", "QuorumVerification", "Witnesses")
             .OnlyWith({quorum, cached})
             .OnlyWith({quorum, {"keyVerification.verification.underlying", "quorum"}}),
         Attribute("keyVerification.verification.timeToLive", "CachedVerification", "TimeToLive")
             .OnlyWith({cached}),
         Own("keyVerification.verification.underlying", Form::CHOICE, "broadcast",
-            "How a key is verified that is not remembered as verified (cached).")
+            "Strategy that the strategy cached uses on a cache miss.")
             .WithChoices({"broadcast", "quorum", "digest", "ledger"}).OnlyWith({cached})
             .OrOwn(OWN_VERIFICATIONS.kind),
         Structure("keyVerification.pairs", Shape::OWN, "a list of pairs",
-            "Sender and recipient of the rounds, in turn; with sscp, sender and topic. Default: "
-            "drawn from the seed."),
+            "Pairs of sender and recipient, which the rounds use in turn; with sscp, pairs of "
+            "sender and topic. Default: random pairs."),
         Structure("keyVerification.topics", Shape::LIST,
             "a list of topics such as [{ name: A, subscribers: [1, 2] }], or count and "
             "subscribersPerTopic",
-            "The topics (sscp): a list of them, or count and subscribersPerTopic.")
+            "Topics of SSCP: either a list, or a map with count and subscribersPerTopic.")
             .OnlyWith({sscp}),
         Own("keyVerification.topics[].name", Form::TEXT, "", "Name of the topic.").Required(),
         Structure("keyVerification.topics[].subscribers", Shape::TEXTS,
-            "a list of devices' numbers", "Numbers of the devices that subscribe to it."),
+            "a list of devices' numbers", "Numbers of the devices that subscribe to the topic."),
         Own("keyVerification.topics.count", Form::COUNT, "",
-            "How many topics there are. They are called T1, T2 …").UpTo(10'000) // a key pair each
+            "Number of topics, named T1, T2 …").UpTo(10'000) // a key pair each
             .Required(),
         Own("keyVerification.topics.subscribersPerTopic", Form::TEXT, "",
-            "How many devices subscribe to each topic, or all. The devices are drawn from the "
-            "seed."),
+            "Number of devices that subscribe to each topic, or all. The devices are chosen at "
+            "random."),
         Attribute("crypto.keyType", "MtpExperiment", "KeyType").WithChoices({"rsa", "ml-kem-512",
             "ml-kem-768", "ml-kem-1024"}),
         Attribute("crypto.rsaBits", "MtpExperiment", "RsaBits").OnlyWith({rsa}),
@@ -90,32 +90,38 @@ DescribeKeyVerification()
         Own("faults[].device", Form::COUNT, "",
             "Number of the device whose copy of a key is altered (tamper-key)."),
         Own("faults[].target", Form::COUNT, "",
-            "Number of the device whose key is altered in that copy. With a compromised broker: "
-            "number of the device whose key the broker lies about; default: all."),
+            "With tamper-key: the number of the device that owns the altered key. With a "
+            "compromised broker: the number of the device whose key the broker falsifies (default: "
+            "all devices)."),
         Own("faults[].topic", Form::TEXT, "",
-            "Instead of target: name of the topic whose key is altered (sscp)."),
+            "Alternative to target with sscp: the name of the topic whose key is altered."),
         Own("faults[].replacement", Form::CHOICE, "none",
-            "What the altered copy becomes: no key, or the attacker's key (tamper-key).")
+            "What replaces the device's copy of the key (tamper-key). none: the value None, which "
+            "cannot be used for encryption. attacker: the attacker's key.")
             .WithChoices({"none", "attacker"}),
         Own("faults[].devices", Form::TEXT, "",
-            "With compromise: how many devices answer Check whatever they hold, as a number (12) "
-            "or a share (30%). With sybil: how many devices are made up."),
+            "With compromise: how many devices always answer Check (the key matches), as a number "
+            "(12) or a percentage (30%). With sybil: the number of fake devices."),
         Own("faults[].broker", Form::FLAG, "false",
-            "true: the broker is compromised, and tells the attacker's key in place of a device's "
-            "key (compromise)."),
+            "true: the broker is compromised, and distributes the attacker's key instead of a "
+            "device's key (compromise)."),
         Structure("faults[].victims", Shape::TEXTS, "a list of numbers of devices",
-            "Numbers of the devices that a compromised broker lies to. Default: all."),
+            "Numbers of the devices to which a compromised broker sends the false key. Default: "
+            "all."),
         Own("faults[].forgeAnswers", Form::FLAG, "false",
-            "Whether a compromised broker also answers Check in the devices' names."),
+            "Whether a compromised broker also forges the devices' answers, as Check (the key "
+            "matches)."),
         Own("faults[].message", Form::CHOICE, "data",
-            "With replay: which messages the attacker records and sends again (data, answer or "
-            "register). With flood: what it sends in masses, data that is for nobody (data) or "
-            "connections (connect).").WithChoices({"data", "answer", "register", "connect"}),
+            "With replay: the type of message that the attacker records and resends (data, answer "
+            "or register). With flood: whether it sends data that nobody can decrypt (data) or "
+            "opens connections (connect).").WithChoices({"data", "answer", "register", "connect"}),
         Own("faults[].after", Form::TIME, "100ms",
-            "With replay: time from recording a message to sending it again. With replay-token: "
-            "time from reading a viewer's token on the ledger to using it."),
+            "With replay: the delay between recording a message and resending it. With "
+            "replay-token: the delay between reading a viewer's token from the ledger and using "
+            "it."),
         Own("faults[].answer", Form::CHOICE, "check",
-            "What made-up devices answer when somebody verifies a key (sybil).")
+            "Answer that fake devices give to every verification request (sybil): check (the key "
+            "matches) or error (it differs).")
             .WithChoices({"check", "error"}),
         Own("faults[].rate", Form::COUNT, "100",
             "Number of messages or connections per second (flood).").UpTo(1'000'000),
@@ -129,18 +135,21 @@ DescribeKeyVerification()
         {"tamper-key", Target::NO_NODE, "", {"device", "target", "topic", "replacement"},
             "A device's copy of a public key is replaced."},
         {"compromise", Target::NO_NODE, "", {"broker", "devices"},
-            "Some devices answer Check whatever they hold.", true, {"broker", "false"}},
+            "Some devices answer Check (the key matches) to every verification request, even if "
+            "their copy of the key differs.", true, {"broker", "false"}},
         {"compromise", Target::NO_NODE, "", {"broker", "target", "victims", "forgeAnswers"},
-            "With broker: true, the broker tells the attacker's key in place of a device's.", true,
+            "With broker: true, the broker distributes the attacker's key instead of a device's "
+            "key.", true,
             {"broker", "true"}},
         {"replay", Target::NO_NODE, "", {"until", "message", "after"},
-            "An attacker records messages and sends them again.", true},
+            "An attacker records messages and resends them.", true},
         {"sybil", Target::NO_NODE, "", {"devices", "answer"},
-            "An attacker registers devices that it makes up.", true},
+            "An attacker registers fake devices.", true},
         {"flood", Target::NO_NODE, "", {"until", "message", "rate", "payload"},
-            "An attacker sends data, or opens connections, in masses.", true},
+            "An attacker sends data or opens connections at a high rate (denial of "
+            "service).", true},
         {"revoked-certificate", Target::NO_NODE, "", {},
-            "An attacker connects with a certificate that is revoked.", true},
+            "An attacker connects with a revoked certificate.", true},
     };
     section.events = {
         {"tamper-key", "The device's copy of a key was replaced."},
@@ -158,8 +167,8 @@ DescribeKeyVerification()
             {"cause", "The reason."}}},
         {"replay-accepted", "The node accepted a replayed message."},
         {"replay-refused", "The node refused a replayed message, or the attacker."},
-        {"sybil-accepted", "The broker registered a made-up device."},
-        {"sybil-refused", "The broker did not admit the attacker or a made-up device."},
+        {"sybil-accepted", "The broker registered a fake device."},
+        {"sybil-refused", "The broker did not admit the attacker or a fake device."},
         {"flood-accepted", "The broker accepted all messages of a flood."},
         {"flood-refused", "The broker refused the attacker or messages of its flood."},
         {"revoked-certificate-accepted",

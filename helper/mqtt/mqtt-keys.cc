@@ -24,11 +24,12 @@ DescribeMqtt()
     // clang-format off
     section.keys = {
         Own("mqtt.profile", Form::TEXT, "none",
-            "What the broker's work costs: the name of a measured profile (mosquitto), or a file. "
-            "none: mqtt.packetCost and the other cost keys hold.").As(Shape::PROFILE),
+            "Broker profile, which gives the broker's processing costs: the name of a measured "
+            "profile (mosquitto), or a file. none: mqtt.packetCost and the other cost keys apply.")
+            .As(Shape::PROFILE),
         Own("mqtt.bridgedBrokers", Form::COUNT, "0",
-            "Number of further brokers, called broker1, broker2 … Each is bridged to the first "
-            "broker for all topics, and the clients connect to them in turn.").FromZero()
+            "Number of additional brokers, named broker1, broker2 … Each is bridged to the main "
+            "broker for all topics, and clients are assigned to them round-robin.").FromZero()
             .UpTo(1000),
         Attribute("mqtt.packetCost", "MqttBroker", "PacketCost").OnlyWith({noProfile}),
         Attribute("mqtt.deliveryCost", "MqttBroker", "DeliveryCost").OnlyWith({noProfile}),
@@ -37,9 +38,9 @@ DescribeMqtt()
         Attribute("mqtt.threads", "MqttBroker", "Threads"),
         Attribute("mqtt.maxConnections", "MqttBroker", "MaxConnections"),
         Own("mqtt.listenBacklog", Form::COUNT, "0",
-            "Connections that may wait until the broker accepts them; Linux lets one more wait. "
-            "Further clients get no answer until TCP tries again. mosquitto 2.0 has 100. 0: no "
-            "limit.").FromZero(),
+            "Size of the listen backlog: the number of connections that can wait for the broker to "
+            "accept them (Linux allows one more). Additional clients get no response until their "
+            "TCP retransmits. mosquitto 2.0 uses 100. 0: no limit.").FromZero(),
         Attribute("mqtt.acceptCost", "ListenBacklog", "AcceptCost")
             .OnlyWith({{"mqtt.listenBacklog", "0", true}}),
         Attribute("mqtt.maxInflightMessages", "MqttBroker", "MaxInflightMessages")
@@ -49,10 +50,10 @@ DescribeMqtt()
         Attribute("mqtt.maxQueuedBytes", "MqttBroker", "MaxQueuedBytes").InBytes()
             .OnlyWith({acknowledged}),
         Own("mqtt.mosquitto", Form::CHOICE, "2.0.11",
-            "The release of mosquitto that the broker behaves like. Before 2.0.13, each "
-            "acknowledgement lets up to mqtt.maxInflightMessages more messages go, however many "
-            "are under way, and those under way also count as queued. Before 2.0.21, the broker "
-            "looks for silent clients only every 6 s.").WithChoices({"2.0.11", "2.0.12", "2.0.13",
+            "The mosquitto release that the broker emulates. Before 2.0.13, each acknowledgement "
+            "releases up to mqtt.maxInflightMessages more messages, regardless of how many are in "
+            "flight, and in-flight messages also count as queued. Before 2.0.21, the broker checks "
+            "for keep-alive timeouts only every 6 s.").WithChoices({"2.0.11", "2.0.12", "2.0.13",
             "2.0.14", "2.0.15", "2.0.16", "2.0.17", "2.0.18", "2.0.19", "2.0.20", "2.0.21",
             "2.0.22"}),
         Attribute("mqtt.redispatchShared", "MqttBroker", "RedispatchShared"),
@@ -76,8 +77,8 @@ DescribeMqtt()
         Attribute("network.tls.lastingTicketKey", "TlsTransport", "LastingTicketKey")
             .OnlyWith({tls}).OnlyWith({{"network.tls.resumption", "true"}}),
         Own("results.handshakes", Form::FLAG, "false",
-            "Whether handshakes.csv gets a row for each TLS handshake that a broker completes, and "
-            "for each client that tried in vain until the end.")
+            "Whether to write handshakes.csv. It has a row for each TLS handshake that a broker "
+            "completes, and for each client whose attempts are still failing when the run ends.")
             .OnlyWith({tls}).NotSwept(),
     };
     section.roles = {

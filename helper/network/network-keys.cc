@@ -24,9 +24,11 @@ DescribeNetwork()
     // clang-format off
     section.keys = {
         Own("network.fidelity", Form::CHOICE, "packet",
-            "How exactly the network is simulated: packet by packet, or each message as a whole, "
-            "which is several times faster.").WithChoices({"packet", "message"}),
-        Own("network.transport", Form::CHOICE, "tcp", "What carries the messages.")
+            "Level of detail of the network simulation. packet (packet level) simulates every "
+            "packet. message (message level) simulates each message as one transfer, which is "
+            "several times faster.").WithChoices({"packet", "message"}),
+        Own("network.transport", Form::CHOICE, "tcp",
+            "Transport protocol of the connections: plain TCP, or TLS over TCP.")
             .WithChoices({"tcp", "tls"}),
         Attribute("network.tls.version", "TlsTransport", "Version").WithChoices({"1.2", "1.3"})
             .OnlyWith({tls}),
@@ -40,27 +42,29 @@ DescribeNetwork()
         Attribute("network.tls.ticketLifetime", "TlsTransport", "TicketLifetime")
             .OnlyWith({tls}).OnlyWith({{"network.tls.resumption", "true"}}),
         Own("network.topology.type", Form::CHOICE, "tree",
-            "How the nodes are connected: by one switch (star), by access switches around a core "
-            "(tree), or by one switch for each site (sites).").WithChoices({"star", "tree",
+            "Network topology: a single switch (star), access switches around a core switch "
+            "(tree), or one switch per site (sites).").WithChoices({"star", "tree",
             "sites"}),
         Attribute("network.topology.fanOut", "TreeTopology", "FanOut")
             .OnlyWith({{"network.topology.type", "tree"}}),
         Structure("network.topology.sites", Shape::LIST, "a list of sites",
-            "The sites, each with its name and nodes (type sites).").OnlyWith({sites}),
+            "List of sites, each with a name and nodes (topology sites).").OnlyWith({sites}),
         Own("network.topology.sites[].name", Form::TEXT, "", "Name of the site.").Required(),
         Structure("network.topology.sites[].nodes", Shape::NODES, globs,
             "Names or globs of the nodes at the site. A node belongs to the first site that "
             "matches.").Required(),
         Structure("network.topology.delays", Shape::OWN,
             "a symmetric square of times, one row for each site",
-            "One-way delays between the sites, as a symmetric matrix (type sites).")
+            "One-way delays between the sites, as a symmetric matrix (topology sites).")
             .OnlyWith({sites}),
         Own("network.link.profile", Form::TEXT, "",
-            "The kind of a device's link: wifi, 802.15.4, lte-m, nb-iot, lorawan-backhaul, a file, "
-            "or none. It gives the values of the keys that are not written beside it.")
+            "Link profile: wifi, 802.15.4, lte-m, nb-iot, lorawan-backhaul, a file, or none. Other "
+            "keys of network.link override the profile's values. network.link applies to every "
+            "node that does not use network.trunk: devices, but also peers, orderers, certificate "
+            "authorities and storage servers.")
             .As(Shape::PROFILE),
         Own("network.link.downRate", Form::RATE, "",
-            "Data rate towards the device. Default: rate."),
+            "Downlink data rate, toward the node. Default: the same as rate."),
         Attribute("network.link.jitter", "Radio", "Jitter").Optional(),
         Attribute("network.link.duty", "Radio", "Duty").Optional(),
         Attribute("network.link.wakeTime", "Radio", "WakeTime").Optional(),
@@ -68,9 +72,8 @@ DescribeNetwork()
         Attribute("network.link.rate", "NetworkTopology", "LinkRate"),
         Attribute("network.link.delay", "NetworkTopology", "LinkDelay"),
         Own("network.link.delayCost", Form::TIME, "0s",
-            "For testbeds in which a program on the node's machine delays the packets: core-time "
-            "that the program takes for each packet, on a core of speed 1. 0: there is no such "
-            "program."),
+            "CPU time per packet, on a core of speed 1, of a program that emulates the link delay "
+            "on the node's own host, as in some testbeds. 0: there is no such program."),
         Attribute("network.link.loss", "NetworkTopology", "LinkLoss"),
         Attribute("network.link.queue", "NetworkTopology", "LinkQueue"),
         Attribute("network.trunk.rate", "NetworkTopology", "TrunkRate"),
@@ -86,15 +89,15 @@ DescribeNetwork()
         Attribute("network.tcp.synRetries", "TcpTransport", "SynRetries"),
         Attribute("network.tcp.dataRetries", "TcpTransport", "DataRetries"),
         Structure("network.links", Shape::LIST, "a list of links",
-            "Own settings for the links of some nodes. If several entries match a node, later "
-            "ones win."),
+            "Overrides the link settings of selected nodes. If several entries match a node, later "
+            "entries override earlier ones."),
         Structure("network.links[].nodes", Shape::NODES, globs,
             "Names or globs of the nodes.").Required(),
         Own("network.links[].profile", Form::TEXT, "",
-            "As network.link.profile. It replaces the whole link of these nodes; none gives them a "
-            "wire.").As(Shape::PROFILE),
+            "Link profile, as in network.link.profile. It replaces all link settings of these "
+            "nodes; none gives them a wired link.").As(Shape::PROFILE),
         Own("network.links[].downRate", Form::RATE, "",
-            "Data rate towards these nodes. Default: rate."),
+            "Downlink data rate, toward these nodes. Default: the same as rate."),
         Attribute("network.links[].jitter", "Radio", "Jitter").Optional(),
         Attribute("network.links[].duty", "Radio", "Duty").Optional(),
         Attribute("network.links[].wakeTime", "Radio", "WakeTime").Optional(),
@@ -103,57 +106,59 @@ DescribeNetwork()
         Attribute("network.links[].delay", "NetworkTopology", "LinkDelay").Optional(),
         Attribute("network.links[].loss", "NetworkTopology", "LinkLoss").Optional(),
         Own("network.links[].fidelity", Form::CHOICE, "",
-            "As network.fidelity, for these nodes. Packets travel only between two nodes that both "
-            "have fidelity packet.").WithChoices({"packet", "message"}),
+            "Overrides network.fidelity for these nodes. A connection is simulated at packet level "
+            "only if both of its ends have the fidelity packet.")
+            .WithChoices({"packet", "message"}),
         Own("crypto.profile", Form::TEXT, "x86-server",
-            "Crypto profile of the hosts that name none: the name of a shipped profile, or a file.")
+            "Default crypto profile of the hosts, which gives the duration of each cryptographic "
+            "operation: the name of a bundled profile, or a file.")
             .As(Shape::PROFILE),
         Attribute("crypto.execution", "Crypto", "Execution").WithChoices({"real", "modelled"}),
         Structure("hosts", Shape::NAMED, "a map of hosts by name",
-            "Machines that the nodes run on. A host whose name is a role, such as device or "
-            "broker, stands for all nodes of this role."),
+            "Hosts (machines) that the nodes run on. An entry that is named after a role, such as "
+            "device or broker, applies to all nodes with that role."),
         Structure("hosts.*.nodes", Shape::NODES, globs,
-            "Names or globs of the nodes on this host. A host whose name is a role has the nodes "
-            "of this role instead.").Optional(),
+            "Names or globs of the nodes on this host. A host that is named after a role has the "
+            "nodes with that role instead.").Optional(),
         Own("hosts.*.profile", Form::TEXT, "",
             "Crypto profile of the host. Default: crypto.profile.").As(Shape::PROFILE),
         Attribute("hosts.*.cores", "Host", "Cores"),
         Attribute("hosts.*.speed", "Host", "Speed"),
         Own("hosts.*.shared", Form::FLAG, "false",
-            "true: one machine runs all these nodes. false: each node has a machine of its own."),
+            "true: all these nodes share one machine. false: each node has its own machine."),
         Own("hosts.*.scheduling", Form::CHOICE, "",
-            "How the cores are shared: tasks run in the order in which they come (fifo), or "
-            "processes get equal shares (fair). Default: fair for clients, peers and orderers of a "
-            "ledger, and for hosts with nodes if the scenario has a ledger; otherwise fifo.")
+            "CPU scheduling policy. fifo: tasks run in order of arrival. fair: processes get equal "
+            "shares of the cores. Default: fair for a ledger's clients, peers and orderers, and "
+            "for hosts that list their nodes in a scenario with a ledger; otherwise fifo.")
             .WithChoices({"fifo", "fair"}),
         Structure("hosts.*.disk", Shape::MAP, "a map",
-            "The machine's disk. Only nodes of a ledger use it.").Optional(),
+            "The host's disk. Only the nodes of a ledger use it.").Optional(),
         Attribute("hosts.*.disk.syncLatency", "Disk", "SyncLatency").Optional(),
         Attribute("hosts.*.disk.syncCost", "Disk", "SyncCost").Optional(),
         Attribute("hosts.*.disk.writeBandwidth", "Disk", "WriteBandwidth").Optional(),
         Attribute("hosts.*.disk.readBandwidth", "Disk", "ReadBandwidth").Optional(),
         Structure("hosts.*.power", Shape::MAP, "a map",
-            "The machine's power, in place of the figures of its profile.").Optional(),
+            "Power consumption of the host. It overrides the figures in the host's profile.")
+            .Optional(),
         Own("hosts.*.power.idle", Form::TEXT, "",
-            "Power while no core works, such as 11mW (uW, mW, W, kW)."),
+            "Power when all cores are idle, such as 11mW (uW, mW, W, kW)."),
         Own("hosts.*.power.busy", Form::TEXT, "",
-            "Power while all cores of the host work. Default: each core adds what the profile "
-            "says."),
+            "Power when all of the host's cores are busy. Default: each busy core adds the power "
+            "given in the profile."),
         Structure("hosts.*.background", Shape::MAP, "a map",
-            "What the machine uses all the time, besides what is simulated. It counts in "
-            "resources.csv only.").Optional(),
+            "Constant background load of the host, in addition to the simulated load. It only "
+            "affects resources.csv.").Optional(),
         Own("hosts.*.background.memory", Form::SIZE, "",
-            "Memory of the operating system, and of the programs before they do anything. "
-            "Default: 0."),
+            "Memory used by the operating system and by the programs when they start. Default: 0."),
         Own("hosts.*.background.sending", Form::RATE, "",
-            "Data rate at which the machine sends metrics and logs. Default: 0."),
+            "Data rate at which the host sends metrics and logs. Default: 0."),
         Own("hosts.*.background.writing", Form::RATE, "",
-            "Data rate at which the machine writes logs to its disk. Default: 0."),
+            "Data rate at which the host writes logs to its disk. Default: 0."),
     };
     section.faults = {
         {"link-down", Target::EVERY_NODE, "a node of the scenario", {"until"},
-            "The node's link carries nothing, in either direction. Nobody is told: connections "
-            "time out."},
+            "The node's link drops all traffic in both directions. Neither end is notified, so "
+            "connections time out."},
     };
     section.events = {
         {"link-down", "The node's link went down."},

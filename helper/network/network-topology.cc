@@ -25,47 +25,52 @@ NetworkTopology::GetTypeId()
             .SetParent<Object>()
             .SetGroupName("IotLedger")
             .AddAttribute("LinkRate",
-                          "Data rate of a device's link",
+                          "Data rate of the link between a node and its switch.",
                           DataRateValue(DataRate("1Gbps")),
                           MakeDataRateAccessor(&NetworkTopology::m_linkRate),
                           MakeDataRateChecker())
             .AddAttribute("LinkDelay",
-                          "One-way propagation delay of a device's link",
+                          "One-way propagation delay of the link between a node and its switch.",
                           TimeValue(MilliSeconds(5)),
                           MakeTimeAccessor(&NetworkTopology::m_linkDelay),
                           MakeTimeChecker(Time()))
             .AddAttribute("LinkLoss",
-                          "Share of packets that a device's link loses, in each direction",
+                          "Packet loss rate of the link between a node and its switch, in each "
+                          "direction.",
                           DoubleValue(0),
                           MakeDoubleAccessor(&NetworkTopology::m_linkLoss),
                           MakeDoubleChecker<double>(0, 1))
             .AddAttribute("LinkQueue",
-                          "Queue of a switch port to a device [packets]; more is dropped",
+                          "Queue length of a switch port that leads to a node [packets]. Packets "
+                          "that do not fit are dropped.",
                           UintegerValue(1000),
                           MakeUintegerAccessor(&NetworkTopology::m_linkQueue),
                           MakeUintegerChecker<uint32_t>(1))
             .AddAttribute("TrunkRate",
-                          "Data rate of a server's link and of links between switches",
+                          "Data rate of a trunk. Trunks are the links between switches, and the "
+                          "links of MQTT brokers, gateways and the subscribers of traffic.",
                           DataRateValue(DataRate("10Gbps")),
                           MakeDataRateAccessor(&NetworkTopology::m_trunkRate),
                           MakeDataRateChecker())
             .AddAttribute("TrunkDelay",
-                          "One-way propagation delay of a server's link and between switches",
+                          "One-way propagation delay of a trunk.",
                           TimeValue(Time()),
                           MakeTimeAccessor(&NetworkTopology::m_trunkDelay),
                           MakeTimeChecker(Time()))
             .AddAttribute("TrunkLoss",
-                          "Share of packets that a trunk loses, in each direction",
+                          "Packet loss rate of a trunk, in each direction.",
                           DoubleValue(0),
                           MakeDoubleAccessor(&NetworkTopology::m_trunkLoss),
                           MakeDoubleChecker<double>(0, 1))
             .AddAttribute("TrunkQueue",
-                          "Queue of a switch port to a trunk [packets]; more is dropped",
+                          "Queue length of a switch port that leads to a trunk [packets]. Packets "
+                          "that do not fit are dropped.",
                           UintegerValue(10000),
                           MakeUintegerAccessor(&NetworkTopology::m_trunkQueue),
                           MakeUintegerChecker<uint32_t>(1))
             .AddAttribute("Mtu",
-                          "Largest IP packet on any link [B]; Ethernet's by default (IEEE 802.3)",
+                          "Maximum size of an IP packet on any link [B]. Default: that of Ethernet "
+                          "(IEEE 802.3).",
                           UintegerValue(1500),
                           MakeUintegerAccessor(&NetworkTopology::m_mtu),
                           MakeUintegerChecker<uint16_t>(576));

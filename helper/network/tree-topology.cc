@@ -23,7 +23,7 @@ TreeTopology::GetTypeId()
                             .SetGroupName("IotLedger")
                             .AddConstructor<TreeTopology>()
                             .AddAttribute("FanOut",
-                                          "Devices at an access switch",
+                                          "Number of devices per access switch.",
                                           UintegerValue(48),
                                           MakeUintegerAccessor(&TreeTopology::m_fanOut),
                                           MakeUintegerChecker<uint32_t>(1));

@@ -26,27 +26,30 @@ DescribePlatform()
     // clang-format off
     section.keys = {
         Own("platform.duration", Form::TIME, "600s",
-            "How long applications ask for services. They begin when all providers have "
+            "How long applications request services. They start when all providers have "
             "registered.").AtLeast(NanoSeconds(1)),
         Own("platform.startSpread", Form::TIME, "1s",
-            "Each provider begins to register at a time that is drawn uniformly from zero to "
-            "this, counted from when the chaincode can be called and all have enrolled. Cameras "
-            "begin to publish at such a time after the start of the run."),
+            "Each provider starts to register after a random delay, drawn uniformly between 0 and "
+            "this value. The delay starts when the chaincode can be invoked and all nodes have "
+            "enrolled. Cameras start to publish after such a delay from the start of the run."),
         Own("platform.patience", Form::TIME, "60s",
-            "If no further provider registers for this long, applications ask without the missing "
-            "ones. If no further node enrols for this long, applications do not ask at all, unless "
-            "only crashed nodes are missing.").AtLeast(MilliSeconds(1)),
+            "Inactivity timeout during startup. If no further provider registers for this long, "
+            "applications start without the missing providers. If no further node enrolls for this "
+            "long, applications send no requests at all, unless all missing nodes have crashed.")
+            .AtLeast(MilliSeconds(1)),
         Own("platform.enroll", Form::FLAG, "true",
-            "true: when the run begins, devices and applications get their identities from the "
-            "certificate authorities of their organisations, ca1, ca2 and so on. false: they have "
-            "their identities from the start."),
+            "true: at the start of the run, devices and applications enroll with their "
+            "organization's certificate authority (ca1, ca2 …) to get their identities. false: "
+            "they have their identities from the start."),
         Attribute("platform.orderReads", "PlatformSdk", "OrderReads"),
         Own("platform.gateways.count", Form::COUNT, "0",
-            "Number of gateways that speak to the ledger for devices and applications. These then "
-            "speak MQTT to the gateways, through a broker.").FromZero().UpTo(1000),
+            "Number of MQTT gateways, which access the ledger on behalf of devices and "
+            "applications. Those nodes reach the gateways through an MQTT broker.")
+            .FromZero().UpTo(1000),
         Own("platform.gateways.protocol", Form::CHOICE, "mqtt",
-            "How the gateways and those behind them speak to each other: by plain messages (mqtt), "
-            "or by the protocol of keyVerification (mtp or sscp), as further devices of it.")
+            "Protocol between the gateways and their nodes: plain MQTT messages (mqtt), or the "
+            "protocol of the section keyVerification (mtp or sscp). With mtp or sscp, they become "
+            "additional devices of that protocol.")
             .WithChoices({"mqtt", "mtp", "sscp"}).OnlyWith({hasGateways}),
         Attribute("platform.gateways.qos", "GatewayLink", "Qos").OnlyWith({hasGateways}),
         Attribute("platform.gateways.batchSize", "PlatformGateway", "BatchSize")
@@ -55,31 +58,34 @@ DescribePlatform()
             .OnlyWith({hasGateways})
             .OnlyWith({{"platform.gateways.batchSize", "1", true}}),
         Own("platform.gateways.maxCalls", Form::COUNT, "0",
-            "How many calls of the ledger a gateway may have under way. Further messages wait in "
-            "the gateway. A request for a service counts as two calls. 0: the gateways at a peer "
-            "share four fifths of fabric.limits.gatewayService.").FromZero().UpTo(1'000'000),
+            "Maximum number of concurrent ledger calls per gateway; additional messages are queued "
+            "at the gateway. A service request counts as two calls. 0: the gateways that use the "
+            "same peer share four fifths of fabric.limits.gatewayService.")
+            .FromZero().UpTo(1'000'000),
         Structure("platform.gateways.topics", Shape::RULES, "a rule, or a list of them",
-            "Rules for messages of devices that know nothing of gateways, such as those of "
-            "traffic, or a single rule. The first rule whose topic matches a message holds.")
+            "A rule, or a list of rules, for forwarding messages from ordinary publishers, such as "
+            "those of traffic, to the ledger. The first rule whose topic filter matches a message "
+            "applies.")
             .Optional().OnlyWith({hasGateways}),
         Own("platform.gateways.topics[].topic", Form::TEXT, "", "Topic filter, such as plant/#.")
             .Required(),
         Own("platform.gateways.topics[].service", Form::TEXT, "",
-            "Name of the service that is asked to take each message."),
+            "Name of the service that receives each message as a request."),
         Own("platform.gateways.topics[].operation", Form::TEXT, "",
-            "Instead of service: one of workload.operations, which is called with each message as "
-            "${argument:payload}."),
+            "Alternative to service: an operation of workload.operations, which is invoked with "
+            "each message as ${argument:payload}."),
         Structure("platform.providers", Shape::GROUPS, "a group of nodes, or a list of them",
-            "Groups of devices that offer services, or a single group. The devices are called "
+            "A group of devices that offer services, or a list of groups. The devices are named "
             "provider1, provider2 …"),
-        Own("platform.providers[].count", Form::COUNT, "1", "How many devices.").UpTo(100'000),
+        Own("platform.providers[].count", Form::COUNT, "1",
+            "Number of devices in the group.").UpTo(100'000),
         Structure("platform.providers[].services", Shape::NAMES,
             "names of services, without slashes, such as [light, lock]",
             "Names of the services that each device offers, or a single name.").Required(),
         Structure("platform.providers[].organizations", Shape::NAMES,
             "names of organisations such as [Org1, Org2]",
-            "Organisations in which each device serves, with an identity of each. Default: one "
-            "organisation for each device, in turn.").Optional(),
+            "Organizations in which each device offers its services, with one identity per "
+            "organization. Default: one organization per device, assigned round-robin.").Optional(),
         Attribute("platform.providers[].computeTime", "TimedAction", "ComputeTime")
             .OnlyWith({hasNoStorage}),
         Attribute("platform.providers[].actTime", "TimedAction", "ActTime")
@@ -89,42 +95,49 @@ DescribePlatform()
         Attribute("platform.providers[].payload", "TimedAction", "AnswerBytes").InBytes()
             .OnlyWith({hasNoStorage}),
         Own("platform.providers[].handler", Form::TEXT, "",
-            "Your own handler of the requests, in place of computeTime, actTime and payload.")
+            "Plug-in that handles the requests. It replaces computeTime, actTime and payload.")
             .OrOwn(OWN_HANDLERS.kind).OnlyWith({{"storage", "none"}}),
-        OwnParameters("platform.providers[].parameters", "that handler"),
+        OwnParameters("platform.providers[].parameters", "the handler plug-in"),
         Own("platform.providers[].asks", Form::TEXT, "",
-            "Name of a further service that each device asks after it has acted and before it "
-            "answers. Default: none."),
+            "Name of another service that each device requests after it has acted and before it "
+            "responds. Default: none."),
         Own("platform.providers[].storage", Form::CHOICE, "none",
-            "Storage that runs on the device and that its services give access to. streaming: the "
-            "server of storage.streaming. none: a request takes computeTime and actTime.")
+            "Storage server that runs on the device, and to which its services grant access. "
+            "streaming: the server of storage.streaming. none: there is no such server, and a "
+            "request takes computeTime and actTime.")
             .WithChoices({"none", "streaming"}),
         Own("platform.providers[].leavesAfter", Form::TIME, "0s",
-            "When the devices deregister, counted from when applications begin to ask. 0: never."),
+            "Time at which the devices deregister, measured from when applications start to send "
+            "requests. 0: never."),
         Own("platform.providers[].useGateway", Form::FLAG, "true",
-            "Whether a gateway speaks to the ledger for the devices, if there are gateways."),
+            "Whether the devices access the ledger through an MQTT gateway, if the scenario has "
+            "any."),
         Structure("platform.applications", Shape::GROUPS, "a group of nodes, or a list of them",
-            "Groups of applications that ask for services, or a single group. The applications "
-            "are called application1, application2 …"),
-        Own("platform.applications[].count", Form::COUNT, "1", "How many applications.")
+            "A group of applications that request services, or a list of groups. The applications "
+            "are named application1, application2 …"),
+        Own("platform.applications[].count", Form::COUNT, "1",
+            "Number of applications in the group.")
             .UpTo(100'000),
         Own("platform.applications[].service", Form::TEXT, "",
-            "Name of the service that they ask for. If several devices offer it, each application "
-            "begins with a different device, and goes on to the next one when that device is away.")
+            "Name of the service that the applications request. If several devices offer it, each "
+            "application starts with a different device, and tries the next one if that device is "
+            "unavailable.")
             .Required(),
         Own("platform.applications[].organization", Form::TEXT, "",
-            "Organisation that each application has its identity from. Default: one organisation "
-            "for each application, in turn."),
+            "Organization that issues the applications' identities. Default: one organization per "
+            "application, assigned round-robin."),
         Own("platform.applications[].payload", Form::SIZE, "10B", "Size of a request's argument.")
             .UpTo(10'000'000),
         Own("platform.applications[].data", Form::CHOICE, "ledger",
-            "Where that argument travels: with the request on the ledger, or through a store of "
-            "storage (objects or queue). The request then has only a reference to the data and a "
-            "proof.").WithChoices({"ledger", "objects", "queue"}),
+            "Where a request's argument is stored: in the request on the ledger, or off-chain in "
+            "the object store (objects) or message queue (queue) of the section storage. With "
+            "off-chain data, the request contains only a reference to the data and a proof of its "
+            "integrity.").WithChoices({"ledger", "objects", "queue"}),
         Own("platform.applications[].sealed", Form::FLAG, "false",
-            "Whether data in a store is encrypted for the device that is asked."),
+            "Whether off-chain data is encrypted for the device that receives the request."),
         Own("platform.applications[].useGateway", Form::FLAG, "true",
-            "Whether a gateway speaks to the ledger for the applications, if there are gateways."),
+            "Whether the applications access the ledger through an MQTT gateway, if the scenario "
+            "has any."),
         Attribute("platform.applications[].responseTimeout", "ServiceApplication",
             "ResponseTimeout"),
         Attribute("platform.applications[].refreshInterval", "ServiceApplication",
@@ -152,7 +165,7 @@ DescribePlatform()
     };
     section.faults = {
         {"alter-data", Target::ROLES, "an application", {"until"},
-            "Somebody alters the data that an application puts into a store."},
+            "An attacker alters the off-chain data that an application stores."},
     };
     // clang-format on
     section.brings = {"fabric", "workload"};

@@ -65,11 +65,11 @@ DescribeFaultSchedule()
         Own(FAULT_PROGRAM,
             Form::TEXT,
             "",
-            "A program of your own that makes nodes crash and links go down, besides those of "
-            "faults. It begins when their times begin to count. Short form: `faultSchedule: "
-            "plant:storm`.")
+            "Plug-in that injects crashes and link failures, in addition to those in faults. It "
+            "starts at the moment from which the times in faults are measured. Short form: "
+            "`faultSchedule: plant:storm`.")
             .OrOwn(OWN_FAULT_SCHEDULES.kind),
-        OwnParameters("faultSchedule.parameters", "that program"),
+        OwnParameters("faultSchedule.parameters", "the program"),
     };
     return section;
 }

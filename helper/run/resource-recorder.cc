@@ -29,8 +29,9 @@ ResourceRecorder::GetTypeId()
                             .SetGroupName("IotLedger")
                             .AddConstructor<ResourceRecorder>()
                             .AddAttribute("Interval",
-                                          "Time between two samples of a server, a row each. After "
-                                          "3600 samples, successive idle ones share a row",
+                                          "Sampling interval of the servers' resource usage; each "
+                                          "sample is a row of resources.csv. After 3600 samples, "
+                                          "consecutive idle samples share a row.",
                                           TimeValue(Seconds(1)),
                                           MakeTimeAccessor(&ResourceRecorder::m_interval),
                                           MakeTimeChecker(MilliSeconds(1)));

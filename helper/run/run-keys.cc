@@ -35,10 +35,11 @@ DescribeResults()
     };
     section.faults = {
         {"crash", Target::EVERY_NODE, "a node of the scenario", {"until"},
-            "All programs on the node end at once, as by SIGKILL, and keep only what they have on "
-            "disk. At until they start again."},
+            "All programs on the node stop immediately, as with SIGKILL, and keep only their state "
+            "on disk. They restart at the time until."},
         {"restart", Target::EVERY_NODE, "a node of the scenario", {},
-            "The programs of a crashed node start again. Those of a running node crash first."},
+            "The programs of a crashed node restart. If the node is running, its programs crash "
+            "first."},
     };
     section.events = {
         {"crash", "The node crashed."},
@@ -51,9 +52,11 @@ DescribeResults()
                 "final row."},
             {"count", "Number of further losses. Empty except in the final row."},
             {"cause", "Why the connection was lost. Empty in the final row."}}},
-        {"connection-restored", "The node has a lost connection again.", {
+        {"connection-restored", "The node has re-established a lost connection.", {
             {"peer", "The other end, as in connection-lost."}}},
-        {"given-up", "The run stopped waiting for what detail names."},
+        {"given-up",
+            "The run stopped waiting after a timeout or limit. detail says what it was waiting "
+            "for."},
         {"log",
             "A device program, or a script that runs the simulation, logged the text in detail."},
     };
@@ -105,8 +108,8 @@ ResourceRow::Describe()
         Column("energy_j", &Row::energy, "J",
             "Sum of idle_j, busy_j and radio_j. Empty unless the first two are known."),
         Column("measured_s", &Row::measured, "s",
-            "Duration of the row, excluding time in which the run only waited for a timeout. A "
-            "row with 0 counts in no mean."),
+            "Duration of the row, excluding time in which the run only waited for a timeout. Rows "
+            "with 0 are excluded from means."),
     });
     // clang-format on
     return table;
@@ -136,9 +139,9 @@ LoadRow::Describe()
         Column("queue", &Row::queue, "",
             "The node with the longest queueing delay at time_s. Empty if nothing waited."),
         Column("wait_s", &Row::wait, "s",
-            "That delay. For a core, disk or link, it is the work ahead of a new arrival, which "
-            "may extend beyond the end of the run. For an inbox or outbox, it is the age of the "
-            "oldest message."),
+            "Queueing delay of the node in the column queue. For a core, disk or link, it is the "
+            "work ahead of a new arrival, which may extend beyond the end of the run. For an inbox "
+            "or outbox, it is the age of the oldest message."),
     });
     // clang-format on
     return table;

@@ -152,7 +152,7 @@ ListArrivalKeys(const std::string& groups, const std::string& what)
             "",
             "A file with the times of the " + what + " in seconds, one per line (recorded).")
             .As(Shape::FILE),
-        OwnParameters(groups + "[].parameters", "your own source of arrivals"),
+        OwnParameters(groups + "[].parameters", "the arrival process plug-in"),
     };
 }
 

@@ -70,7 +70,7 @@ ScenarioKey::OfParameters(std::string_view name, const std::string& part)
     return OfStructure(name,
                        ScenarioShape::FREE,
                        "a map of parameters such as { period: 10s }",
-                       "What " + part + " gets, by name. A sweep can vary each of them.")
+                       "Parameters of " + part + ", by name. You can sweep each of them.")
         .Optional();
 }
 

@@ -34,49 +34,53 @@ DescribeServe()
 {
     using namespace keytable;
     SectionDescription section{"serve", {}};
-    const auto node = "Node at which the programs enter the network: guest1, guest2 … Its link is "
-                      "network.link, or an "
-                      "entry of network.links.";
+    const auto node = "Guest node at which the real programs enter the simulated network: guest1, "
+                      "guest2 … It uses network.link, unless an entry of network.links overrides "
+                      "that.";
     // clang-format off
     section.keys = {
         Structure("serve.mqtt", Shape::RULES, "a list of ports such as [{ node: guest1 }]",
-            "Ports at which real MQTT clients reach a broker, in the order of the numbers of "
-            "--mqtt. Default: one for each number, at guest1, guest2 …"),
+            "Ports through which real MQTT clients reach a broker, in the same order as the port "
+            "numbers of --mqtt. Default: one entry per port number, at the nodes guest1, guest2 …"),
         Own("serve.mqtt[].node", Form::TEXT, "guest1", node),
         Own("serve.mqtt[].broker", Form::TEXT, "broker",
-            "Broker that the port leads to. A glob stands for a port to each that it matches."),
+            "Broker that the port leads to. A glob opens one port per matching broker."),
         Structure("serve.fabric", Shape::RULES, "a list of ports such as [{ peer: peer1.org1 }]",
-            "Ports at which real Fabric SDKs reach a peer and its gateway, in the order of the "
-            "numbers of --fabric. Default: one for each peer, at guest1."),
+            "Ports through which real Fabric SDKs reach a peer and its gateway, in the same order "
+            "as the port numbers of --fabric. Default: one port per peer, at the node guest1."),
         Own("serve.fabric[].node", Form::TEXT, "guest1", node),
         Own("serve.fabric[].peer", Form::TEXT, "peer*",
-            "Peer that the port leads to. A glob stands for a port to each that it matches."),
+            "Peer that the port leads to. A glob opens one port per matching peer."),
         Own("serve.realBroker", Form::FLAG, "false",
-            "Whether the node broker hands its connections to a real broker. --broker sets it."),
+            "Whether the node broker forwards its connections to a real broker. The option "
+            "--broker sets this key."),
         Own("serve.duration", Form::TIME, "0s",
-            "Simulated time for which the ports are open. Default: until Ctrl-C or timeLimit.")
+            "Simulated time for which the ports stay open. Default: until Ctrl-C or timeLimit.")
             .Optional(),
         Own("serve.warmUp", Form::TIME, "0s",
-            "Time that is simulated at full speed before the ports open. With a ledger it counts "
-            "from when the chaincode can be called."),
+            "Warm-up time that is simulated at full speed before the ports open. With a ledger, it "
+            "is measured from when the chaincode can be invoked."),
         Own("serve.maxLag", Form::TIME, "50ms",
-            "How long an event may be late by the real clock before the run is marked.")
+            "Maximum lag of the simulation behind wall-clock time. A greater lag causes a warning "
+            "and the event lag-exceeded.")
             .AtLeast(MicroSeconds(1)),
         Own("serve.maxConnections", Form::COUNT, "2000",
-            "Connections of real programs to the ports at a time. A further one is closed at once.")
+            "Maximum number of concurrent connections from real programs. Additional connections "
+            "are closed immediately.")
             .UpTo(100'000),
         Own("serve.maxMemory", Form::SIZE, "2GB",
-            "How much the program's memory may grow while the ports are open. Beyond that, it "
-            "breaks real connections off and takes no new ones."),
+            "Maximum growth of the simulator's memory while the ports are open. Above this limit, "
+            "it aborts connections of real programs and refuses new ones."),
         Own("serve.maxRecording", Form::SIZE, "1GB",
-            "Largest recording. Beyond that, the ports go on, but a replay ends there."),
+            "Maximum size of the recording. At this size, recording stops and the ports stay open; "
+            "a replay ends at that point."),
         Own("serve.recording", Form::TEXT, "",
-            "File with what real programs have sent. serve writes it and sets this key; run "
-            "replays it.").As(Shape::FILE),
+            "File with the recorded input of real programs. The command serve writes the file and "
+            "sets this key, and the command run replays it.").As(Shape::FILE),
     };
     section.events = {
         {"connection-limit", "Real connections beyond a limit were closed."},
-        {"lag-exceeded", "The simulation fell behind the real clock by more than serve.maxLag."},
+        {"lag-exceeded", "The simulation fell behind wall-clock time by more than serve.maxLag."},
         {"memory-limit",
             "Real connections were aborted, because the program's memory grew too much."},
     };

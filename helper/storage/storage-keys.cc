@@ -45,11 +45,12 @@ DescribeObjectStore()
     // clang-format off
     section.keys = {
         Own("storage.objects.nodes", Form::COUNT, "1",
-            "Number of servers of an object store like IPFS, called store1, store2 … The nodes of "
-            "devices and applications find each other through these servers.").UpTo(1000),
+            "Number of servers of an IPFS-like object store, named store1, store2 … The store "
+            "nodes of devices and applications discover each other through these servers.")
+            .UpTo(1000),
         Own("storage.objects.pinTime", Form::TIME, "0s",
-            "How long an application's node keeps the data that it has added. After that, the data "
-            "can be collected as garbage. 0: it is kept for good.")
+            "How long an application's node pins the data that it has added. After that, the data "
+            "can be garbage-collected. 0: the data stays pinned.")
             .OnlyWith({{"storage.objects.enableGc", "true"}}),
         Attribute("storage.objects.blockSize", "ObjectStoreNode", "BlockSize").InBytes(),
         Attribute("storage.objects.enableGc", "ObjectStoreNode", "EnableGc"),
@@ -71,20 +72,21 @@ DescribeQueue()
     // clang-format off
     section.keys = {
         Own("storage.queue.brokers", Form::COUNT, "1",
-            "Number of brokers of a message queue like Kafka, called queue1, queue2 … A further "
-            "node, queue-controller, leads them.").UpTo(1000),
+            "Number of brokers of a Kafka-like message queue, named queue1, queue2 … Their "
+            "controller is an additional node, queue-controller.").UpTo(1000),
         Own("storage.queue.partitions", Form::COUNT, "1",
-            "How many partitions the topic of each service has (Kafka 3.9, num.partitions).")
+            "Number of partitions of each service's topic (Kafka 3.9, num.partitions).")
             .UpTo(1000),
         Own("storage.queue.replicas", Form::COUNT, "1",
-            "How many brokers keep each partition (Kafka 3.9, default.replication.factor).")
+            "Replication factor: the number of brokers that store each partition (Kafka 3.9, "
+            "default.replication.factor).")
             .UpTo(1000),
         Attribute("storage.queue.acks", "QueueProducer", "Acks").WithChoices({"1", "all"}),
         Attribute("storage.queue.minInsyncReplicas", "QueueBroker", "MinInsyncReplicas"),
         Own("storage.queue.readers", Form::COUNT, "0",
-            "Number of further nodes, called reader1, reader2 …, that read all topics as one "
-            "consumer group. They share the partitions, and take over those of a reader that falls "
-            "silent.").FromZero().UpTo(1000),
+            "Number of additional nodes, named reader1, reader2 …, that read all topics as one "
+            "consumer group. They share the partitions, and take over those of a reader that times "
+            "out.").FromZero().UpTo(1000),
         Attribute("storage.queue.sessionTimeout", "QueueConsumer", "SessionTimeout")
             .AtLeast(Seconds(6)), // Kafka 3.9, group.min.session.timeout.ms
     };
@@ -123,9 +125,10 @@ DescribeStreaming()
     // clang-format off
     section.keys = {
         Structure("storage.streaming.cameras", Shape::GROUPS, "a group of nodes, or a list of them",
-            "Groups of cameras, or a single group. The cameras and their streams are called "
+            "A group of cameras, or a list of groups. The cameras and their streams are named "
             "camera1, camera2 …"),
-        Own("storage.streaming.cameras[].count", Form::COUNT, "1", "How many cameras.")
+        Own("storage.streaming.cameras[].count", Form::COUNT, "1",
+            "Number of cameras in the group.")
             .UpTo(10'000),
         Attribute("storage.streaming.cameras[].frameRate", "StreamPublisher", "FrameRate"),
         Attribute("storage.streaming.cameras[].bitRate", "StreamPublisher", "BitRate"),
@@ -136,12 +139,13 @@ DescribeStreaming()
         Attribute("storage.streaming.startBuffer", "StreamViewer", "StartBuffer"),
         Attribute("storage.streaming.resumeBuffer", "StreamViewer", "ResumeBuffer"),
         Own("storage.streaming.watchTime", Form::TIME, "30s",
-            "How long a viewer stays, counted from when it gets its token.")
+            "How long a viewer watches, measured from when it receives its token.")
             .AtLeast(MilliSeconds(1)),
     };
     section.faults = {
         {"replay-token", Target::ROLES, "an application", {"after"},
-            "An application reads the tokens of viewers on the ledger and plays their streams.",
+            "An application reads the access tokens of other viewers from the ledger, and uses "
+            "them to play their streams.",
             true},
     };
     section.events = {

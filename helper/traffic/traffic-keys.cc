@@ -21,30 +21,32 @@ DescribeTraffic()
     section.canBeCut = true;
     // clang-format off
     section.keys = {
-        Own("traffic.duration", Form::TIME, "3600s", "How long messages are published.")
+        Own("traffic.duration", Form::TIME, "3600s", "How long the publishers send messages.")
             .AtLeast(NanoSeconds(1)),
         Own("traffic.startSpread", Form::TIME, "1s",
-            "Each publisher connects at a time that is drawn uniformly from zero to this."),
+            "Each publisher connects at a random time, drawn uniformly between 0 and this value."),
         Own("traffic.patience", Form::TIME, "300s",
-            "If no further client connects for this long after startSpread, publishing begins "
-            "without the missing clients. If no message arrives for this long after publishing has "
-            "ended, the run ends without the missing messages. A client waits up to 120 s before "
-            "it connects again.").AtLeast(MilliSeconds(1)),
+            "Inactivity timeout. If no further client connects for this long after startSpread, "
+            "publishing starts without the missing clients. If no message arrives for this long "
+            "after publishing has ended, the run ends without the missing messages. Note that a "
+            "client's reconnect delay can reach 120 s.").AtLeast(MilliSeconds(1)),
         Structure("traffic.subscribers", Shape::GROUPS, "a group of nodes, or a list of them",
-            "Groups of nodes that subscribe, or a single group. The nodes are called subscriber1, "
-            "subscriber2 …, and network.trunk is their link, as it is the broker's. Default: one "
+            "A group of subscribers, or a list of groups. The nodes are named subscriber1, "
+            "subscriber2 … Like the broker, they use network.trunk as their link. Default: one "
             "node that subscribes to all topics."),
-        Own("traffic.subscribers[].count", Form::COUNT, "1", "How many nodes.").UpTo(100'000),
+        Own("traffic.subscribers[].count", Form::COUNT, "1",
+            "Number of nodes in the group.").UpTo(100'000),
         Structure("traffic.subscribers[].topics", Shape::TEXTS,
             "a list of topic filters such as [plant/#]",
             "Topic filters of each node. Default: all topics."),
         Attribute("traffic.subscribers[].qos", "TelemetryPublisher", "Qos"),
         Structure("traffic.publishers", Shape::GROUPS, "a group of nodes, or a list of them",
-            "Groups of nodes that publish, or a single group. The nodes are called publisher1, "
+            "A group of publishers, or a list of groups. The nodes are named publisher1, "
             "publisher2 …"),
-        Own("traffic.publishers[].count", Form::COUNT, "1", "How many nodes.").UpTo(100'000),
+        Own("traffic.publishers[].count", Form::COUNT, "1",
+            "Number of nodes in the group.").UpTo(100'000),
         Own("traffic.publishers[].topic", Form::TEXT, "telemetry/{node}",
-            "Topic of the messages; {node} stands for the publisher's name."),
+            "Topic of the messages. {node} is replaced by the publisher's name."),
         Attribute("traffic.publishers[].payload", "TelemetryPublisher", "Payload").InBytes(),
         Attribute("traffic.publishers[].qos", "TelemetryPublisher", "Qos"),
     };
@@ -55,11 +57,12 @@ DescribeTraffic()
             {"count", "Number of messages."},
             {"cause", "The cause, as in balance.csv."}}},
         {"telemetry-heard",
-            "At the end of the run, for each outage: when all affected publishers were heard "
-            "again. The node is the first one that had the outage.", {
+            "At the end of the run, for each outage: the recovery time, after which messages of "
+            "all affected publishers arrived again. The node is the first one that had the "
+            "outage.", {
             {"seconds",
-                "Time from the end of the outage, rounded to milliseconds. Empty if they were "
-                "never all heard again."}}},
+                "Recovery time from the end of the outage, rounded to milliseconds. Empty if some "
+                "publishers never recovered."}}},
     };
     // clang-format on
     section.tables = {TelemetryRow::Describe()};
@@ -82,7 +85,7 @@ TelemetryRow::Describe()
     using Row = TelemetryRow;
     // clang-format off
     static const auto table = DescribeTable("telemetry", ResultTable::Join::APPEND,
-        "One row per message of the section traffic and subscriber of its topic. The three "
+        "One row per message and subscriber, for the publishers in the section traffic. The three "
         "stages add up to the latency, and a stage is empty if the message did not complete it.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("publisher", &Row::publisher, "", "The node that published the message."),

@@ -24,28 +24,31 @@ DescribeWorkload()
     // clang-format off
     section.keys = {
         Own("workload.workers", Form::COUNT, "1",
-            "Number of processes that load the ledger. Each has its share of the clients.")
+            "Number of worker processes that generate the load, as in Caliper. The clients are "
+            "divided among them.")
             .UpTo(MOST_WORKERS),
         Own("workload.clients", Form::COUNT, "10",
             "Number of clients. Each has its own connections, and its own identity unless "
-            "workload.identities says otherwise. Default with workload.caliper: one client for "
-            "each worker.").UpTo(MOST_CLIENTS),
+            "workload.identities limits their number. Default with workload.caliper: one client "
+            "per worker.").UpTo(MOST_CLIENTS),
         Structure("workload.gateways", Shape::TEXTS,
             "a list of peers such as [peer1.org1, peer1.org2]",
-            "Peers that the clients connect to, in turn. Default: all peers, with the "
-            "organisations in turn; with workload.caliper, peer1 of the first organisation."),
+            "Gateway peers, to which the clients are assigned round-robin. Default: all peers, "
+            "alternating between the organizations; with workload.caliper, peer1 of the first "
+            "organization."),
         Own("workload.identities", Form::COUNT, "100000",
-            "Largest number of identities. If there are more clients, they share the identities in "
-            "turn. Default with workload.caliper: 1.").UpTo(MOST_CLIENTS),
+            "Maximum number of client identities. If there are more clients, the identities are "
+            "assigned round-robin. Default with workload.caliper: 1.").UpTo(MOST_CLIENTS),
         Own("workload.connections", Form::CHOICE, "lasting",
-            "How the clients connect to their gateways. lasting: each keeps its connection, as a "
-            "program in Go does. caliper: each opens a new connection for every round, as "
-            "Caliper's workers do, and has the HTTP/2 windows of Node.js, which do not grow. "
-            "Default with workload.caliper: caliper.").WithChoices({"lasting", "caliper"}),
+            "How clients connect to their gateways. lasting: each client keeps a persistent "
+            "connection, as a Go application does. caliper: each client reconnects for every "
+            "round, as Caliper's workers do, and uses the fixed HTTP/2 flow-control windows of "
+            "Node.js. Default with workload.caliper: caliper.").WithChoices({"lasting", "caliper"}),
         Own("workload.sdk", Form::CHOICE, "fabric-gateway",
-            "Fabric's library that the clients use. fabric-gateway leaves the work to a peer's "
-            "gateway. fabric-network is older: it asks endorsers and orderers itself, and hears of "
-            "commits by a stream of blocks from each peer of its organisation.")
+            "Fabric SDK that the clients use. With fabric-gateway, a peer's gateway service "
+            "contacts the endorsers and orderers. With the older fabric-network, the client "
+            "contacts them itself, and learns of commits from a block stream from each peer of its "
+            "organization.")
             .WithChoices({"fabric-gateway", "fabric-network"}),
         Attribute("workload.eventStrategy", "FabricDirectClient", "EventStrategy")
             .WithChoices({"msp_all", "msp_any", "network_all", "network_any"})
@@ -60,12 +63,12 @@ DescribeWorkload()
         // of simulated time, an event at each
         Attribute("workload.timeouts.commitStatus", "FabricClient", "CommitStatusTimeout"),
         Own("workload.conflictRetries", Form::COUNT, "0",
-            "How often a client has a transaction endorsed and ordered anew, with the same "
-            "arguments, if it ends in a read conflict or its endorsers disagree.")
+            "Maximum number of retries after a read conflict or mismatched endorsements. Each "
+            "retry is endorsed and ordered again, with the same arguments.")
             .FromZero().UpTo(MOST_RETRIES),
         Own("workload.conflictBackoff", Form::TIME, "0s",
-            "Longest wait before each of workload.conflictRetries. The client draws the wait "
-            "evenly from 0 to this."),
+            "Maximum backoff before each retry (see workload.conflictRetries). The delay is drawn "
+            "uniformly between 0 and this value."),
         Attribute("workload.loopTime", "WorkloadRun", "LoopTime").AtLeast(MicroSeconds(1)),
         Attribute("workload.shortestSleep", "WorkloadRun", "ShortestSleep"),
         Attribute("workload.roundPause", "WorkloadRun", "RoundPause"),
@@ -73,52 +76,59 @@ DescribeWorkload()
         Attribute("workload.retryInterval", "LedgerCourse", "RetryInterval"),
         Attribute("workload.patience", "LedgerCourse", "Patience"),
         Structure("workload.rounds", Shape::OWN, "a list of rounds",
-            "Rounds that run one after the other, as in a Caliper benchmark file."),
+            "Rounds that run one after another, as in a Caliper benchmark file."),
         Own("workload.rounds[].label", Form::TEXT, "",
-            "Name of the round in the results. No other round has it."),
-        Own("workload.rounds[].description", Form::TEXT, "", "For readers of the scenario."),
+            "Unique name of the round in the results."),
+        Own("workload.rounds[].description", Form::TEXT, "",
+            "A comment for readers of the scenario. It has no effect."),
         Own("workload.rounds[].operation", Form::TEXT, "",
-            "What its transactions call: one of the chaincode's operations, or of "
-            "workload.operations."),
+            "Operation that the round's transactions invoke: one that comes with the chaincode, or "
+            "one of workload.operations."),
         Structure("workload.rounds[].operations", Shape::OWN,
             "operations with their weights, instead of one operation",
-            "Instead of operation: several, each with the weight by which it is drawn."),
+            "Alternative to operation: a random mix of operations, each with its weight."),
         Structure("workload.rounds[].arguments", Shape::OWN, "a map of arguments",
-            "What ${argument:NAME} stands for in the operations."),
-        Own("workload.rounds[].readOnly", Form::FLAG, "", "Replaces what the operation says."),
+            "Values of the ${argument:NAME} placeholders in the operations."),
+        Own("workload.rounds[].readOnly", Form::FLAG, "",
+            "Overrides the readOnly setting of the round's operations."),
         Own("workload.rounds[].txNumber", Form::TEXT, "",
-            "How many transactions the round has, from 1."),
+            "Number of transactions in the round, at least 1."),
         Own("workload.rounds[].txDuration", Form::TEXT, "",
-            "Instead of txNumber: how long the round sends, in seconds or with a unit."),
+            "Alternative to txNumber: how long the round sends transactions, in seconds or with a "
+            "unit."),
         Own("workload.rounds[].txPerTurn", Form::COUNT, "1",
-            "How many transactions are sent at once.").UpTo(10'000),
+            "Number of transactions that a worker sends at once.").UpTo(10'000),
         Structure("workload.rounds[].rateControl", Shape::OWN, "a map of type and opts",
-            "When transactions are sent: the type and opts of one of Caliper's rate controllers."),
+            "Rate controller, which decides when transactions are sent: its type and opts, as in "
+            "Caliper."),
         Own("workload.rounds[].report", Form::FLAG, "true",
-            "false keeps a round that prepares others out of caliper.csv."),
+            "Whether the round appears in caliper.csv. Use false for a round that only prepares "
+            "data."),
         Own("workload.maxTxNumber", Form::COUNT, "0",
-            "Largest number of transactions of a round, to shorten rounds without editing them. 0: "
-            "as the rounds say.").FromZero(),
+            "Maximum number of transactions per round, to shorten the rounds without editing them. "
+            "0: no limit.").FromZero(),
         Own("workload.maxTxDuration", Form::TIME, "0s",
-            "Longest time of a round that has no number of transactions. 0: as the rounds say."),
+            "Maximum duration of the rounds that have a txDuration. 0: no limit."),
         Own("workload.caliper", Form::TEXT, "none",
-            "A Caliper benchmark file. Its workers and rounds hold, instead of those of this "
-            "section.").NotSwept(),
+            "Path of a Caliper benchmark file. Its workers and rounds are used instead of those of "
+            "this section.").NotSwept(),
         Structure("workload.modules", Shape::OWN, "a map",
-            "What each workload module of that file does, by its path: an operation, a map, or a "
-            "list of maps. A map has operation or operations, and can have when (the arguments "
-            "for which the map holds), readOnly, txPerTurn, and prepare (a round that runs "
-            "before)."),
+            "Describes each workload module of the Caliper file, by its path. A description is an "
+            "operation name, a map, or a list of maps. A map has operation or operations, and "
+            "optionally when (the round arguments for which it applies), readOnly, txPerTurn and "
+            "prepare (a round that runs first)."),
         Structure("workload.operations", Shape::NAMED, "a map of operations by name",
-            "Operations that the rounds can call, besides those that come with the chaincode."),
+            "Operations that rounds can invoke, in addition to those that come with the "
+            "chaincode."),
         Own("workload.operations.*.function", Form::TEXT, "",
-            "Function of the chaincode that the operation calls.").Required(),
+            "Chaincode function that the operation invokes.").Required(),
         Structure("workload.operations.*.arguments", Shape::TEXTS,
             "a list of texts such as [${index}]",
-            "Arguments of the function: texts with places to fill in, such as ${index}, ${uuid} "
-            "or ${random:100}."),
+            "Arguments of the function: strings that may contain placeholders such as ${index}, "
+            "${uuid} or ${random:100}."),
         Own("workload.operations.*.readOnly", Form::FLAG, "false",
-            "true: a peer evaluates the call. false: the transaction is ordered and committed."),
+            "true: the call is a query, which one peer evaluates. false: the transaction is "
+            "ordered and committed."),
     };
     // clang-format on
     section.tables = {CaliperRow::Describe()};

@@ -28,14 +28,15 @@ Disk::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<Disk>()
             .AddAttribute("SyncLatency",
-                          "Time of a synchronised write beside that of its bytes. Measured on a "
-                          "cloud virtual machine: append and fsync of 4 KB take 0.44 ms.",
+                          "Latency of a synchronous write, in addition to its transfer time. "
+                          "Default: measured on a cloud virtual machine, where appending 4 KB with "
+                          "fsync takes 0.44 ms.",
                           TimeValue(MicroSeconds(440)),
                           MakeTimeAccessor(&Disk::m_syncLatency),
                           MakeTimeChecker(Time(0)))
             .AddAttribute("SyncCost",
-                          "Core-time, on a core of speed 1, of the kernel's own threads for each "
-                          "synchronised write, beside it.",
+                          "CPU time that kernel threads spend on each synchronous write, on a core "
+                          "of speed 1. They run in parallel with the write.",
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&Disk::m_syncCost),
                           MakeTimeChecker(Time(0)))
@@ -55,13 +56,13 @@ Disk::GetTypeId()
                           MakeUintegerAccessor(&Disk::m_journalBlocks),
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute("WriteBandwidth",
-                          "Rate at which synchronised bytes are written. Measured there: append "
-                          "and fsync of 700 KB take 1.15 ms.",
+                          "Transfer rate of synchronous writes. Default: measured on a cloud "
+                          "virtual machine, where appending 700 KB with fsync takes 1.15 ms.",
                           DataRateValue(DataRate("8Gbps")),
                           MakeDataRateAccessor(&Disk::m_writeBandwidth),
                           MakeDataRateChecker())
             .AddAttribute("ReadBandwidth",
-                          "Rate at which bytes are read. Taken to be that of writing.",
+                          "Transfer rate of reads. Default: assumed to equal that of writes.",
                           DataRateValue(DataRate("8Gbps")),
                           MakeDataRateAccessor(&Disk::m_readBandwidth),
                           MakeDataRateChecker());

@@ -27,21 +27,21 @@ EventRow::Describe()
         Column("node", &Row::node, "", "Node at which it happened, or run for the run as a whole."),
         Column("event", &Row::event, "", "Name of the event."),
         Column("detail", &Row::detail, "",
-            "Description for people, whose wording may change. Control characters are replaced "
+            "Human-readable description; its wording may change. Control characters are replaced "
             "by spaces, here and in the fields."),
         Column("peer", &Row::peer, "",
-            "The other end of a connection. An identifier that a spreadsheet might interpret as "
-            "a formula follows the word client."),
+            "The other end of a connection. An identifier that a spreadsheet might interpret as a "
+            "formula is prefixed with the word client."),
         Column("channel", &Row::channel, "",
-            "Channel of the ledger. A name that a spreadsheet might interpret as a formula "
-            "follows the word channel."),
+            "Channel of the ledger. A name that a spreadsheet might interpret as a formula is "
+            "prefixed with the word channel."),
         Column("round", &Row::round, "", "Label of the round, as in transactions.csv."),
-        Column("count", &Row::count, "", "What the event counts."),
+        Column("count", &Row::count, "", "Count that the event reports."),
         Column("seconds", &Row::seconds, "s", "Duration that the event reports."),
         Column("code", &Row::code, "", "Validation code or gRPC status of a transaction."),
         Column("cause", &Row::cause, "",
-            "Reason or error message. A text that a spreadsheet might interpret as a formula "
-            "follows the word reason."),
+            "Reason or error message. A text that a spreadsheet might interpret as a formula is "
+            "prefixed with the word reason."),
     });
     // clang-format on
     return table;

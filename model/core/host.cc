@@ -38,15 +38,15 @@ Host::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<Host>()
             .AddAttribute("Cores",
-                          "Cores that run tasks side by side; fixed once work is submitted. At "
-                          "most as many as Linux serves (arch/x86/Kconfig, NR_CPUS).",
+                          "Number of CPU cores; it cannot change once work has been submitted. The "
+                          "maximum is that of Linux (arch/x86/Kconfig, NR_CPUS).",
                           UintegerValue(1),
                           MakeUintegerAccessor(&Host::SetCores, &Host::GetCores),
                           MakeUintegerChecker<uint32_t>(1, 8192))
             .AddAttribute("Speed",
                           "Speed of each core, greater than 0, relative to the machine on which "
-                          "the submitted durations hold (that of the crypto profile): at 2 a task "
-                          "takes half its duration. Applies to work submitted from then on.",
+                          "the CPU times were measured (that of the crypto profile). At speed 2, a "
+                          "task takes half as long. A change applies to work submitted afterward.",
                           DoubleValue(1.0),
                           MakeDoubleAccessor(&Host::m_speed),
                           MakeDoubleChecker<double>(1e-6, 1e6))

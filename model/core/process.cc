@@ -62,8 +62,9 @@ Process::GetTypeId()
                 MakeTimeAccessor(&Process::SetPreemptAfter),
                 MakeTimeChecker(Time(0)))
             .AddAttribute("Niceness",
-                          "How little it claims of cores that others want too, as Unix's nice; "
-                          "fair scheduling only. Weights are Linux's (kernel/sched/core.c, "
+                          "CPU priority of the process, as a Unix nice value: a higher value gets "
+                          "a smaller share of contended cores. It applies only with fair "
+                          "scheduling. The weights are those of Linux (kernel/sched/core.c, "
                           "sched_prio_to_weight).",
                           UintegerValue(0),
                           MakeUintegerAccessor(&Process::SetNiceness),

@@ -88,8 +88,8 @@ Crypto::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<Crypto>()
             .AddAttribute("Execution",
-                          "Whether OpenSSL performs the operations (real) or placeholders of the "
-                          "same sizes stand for their results (modelled)",
+                          "real: OpenSSL performs the cryptographic operations. modelled: their "
+                          "results are replaced by placeholders of the same size.",
                           StringValue("modelled"),
                           MakeStringAccessor(&Crypto::SetExecution, &Crypto::GetExecution),
                           MakeStringChecker());

@@ -26,7 +26,7 @@ CachedVerification::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<CachedVerification>()
             .AddAttribute("TimeToLive",
-                          "How long a verified key stays verified (cached)",
+                          "How long the strategy cached keeps a verified key in its cache.",
                           TimeValue(Minutes(10)),
                           MakeTimeAccessor(&CachedVerification::m_timeToLive),
                           MakeTimeChecker(Time()))

@@ -27,7 +27,8 @@ QuorumVerification::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<QuorumVerification>()
             .AddAttribute("Witnesses",
-                          "How many other devices are asked (quorum); all if there are fewer",
+                          "Number of other devices (witnesses) that the strategy quorum asks. If "
+                          "there are fewer, it asks all.",
                           UintegerValue(16),
                           MakeUintegerAccessor(&QuorumVerification::m_count),
                           MakeUintegerChecker<uint32_t>(1));

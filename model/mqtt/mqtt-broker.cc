@@ -81,35 +81,37 @@ MqttBroker::GetTypeId()
                           MakeUintegerChecker<uint16_t>(1))
             .AddAttribute(
                 "PacketCost",
-                "CPU time to take a packet from a client and answer it. What the machine's sockets "
-                "take comes in addition, but is part of the default: 1/37,000 s - 1/81,000 s, from "
-                "EMQX, 'Open MQTT Benchmarking Comparison: MQTT Brokers in 2023': Mosquitto 2.0.15 "
-                "on AWS c5.4xlarge, QoS 1, 16 B payload, saturates at 37,000 messages/s "
-                "point to point and at 81,000 messages/s in a fan-out.",
+                "CPU time for the broker to process and answer a client's packet. The host's "
+                "socket costs are charged on top of this value, although the default already "
+                "includes them. The default is 1/37,000 s - 1/81,000 s. Source: EMQX, 'Open MQTT "
+                "Benchmarking Comparison: MQTT Brokers in 2023', in which Mosquitto 2.0.15 on AWS "
+                "c5.4xlarge, with QoS 1 and 16 B payloads, saturates at 37,000 messages/s point to "
+                "point and at 81,000 messages/s in a fan-out.",
                 TimeValue(NanoSeconds(MqttCostModel::PUBLISHED_PACKET)),
                 MakeTimeAccessor(&MqttBroker::m_packetCost),
                 MakeTimeChecker(Time(0)))
             .AddAttribute("DeliveryCost",
-                          "CPU time to send a PUBLISH to one subscriber and take its PUBACK. What "
-                          "the machine's sockets take comes in addition, but is part of the "
-                          "default: 1/81,000 s, from the source given at PacketCost.",
+                          "CPU time for the broker to send a PUBLISH to one subscriber and process "
+                          "its PUBACK. The host's socket costs are charged on top of this value, "
+                          "although the default already includes them. The default is 1/81,000 s, "
+                          "from the same source as mqtt.packetCost.",
                           TimeValue(NanoSeconds(MqttCostModel::PUBLISHED_DELIVERY)),
                           MakeTimeAccessor(&MqttBroker::m_deliveryCost),
                           MakeTimeChecker(Time(0)))
             .AddAttribute("ConnectCost",
-                          "CPU time of a CONNECT beside PacketCost: accepting its connection "
-                          "and setting up the session.",
+                          "CPU time of a CONNECT in addition to mqtt.packetCost, for accepting the "
+                          "connection and setting up the session.",
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&MqttBroker::m_connectCost),
                           MakeTimeChecker(Time(0)))
             .AddAttribute("SubscribeCost",
-                          "CPU time of a SUBSCRIBE or UNSUBSCRIBE beside PacketCost.",
+                          "CPU time of a SUBSCRIBE or UNSUBSCRIBE in addition to mqtt.packetCost.",
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&MqttBroker::m_subscribeCost),
                           MakeTimeChecker(Time(0)))
             .AddAttribute("Threads",
-                          "Event loops, each on a core of its own while one is free. "
-                          "mosquitto has 1. At most as many as a host has cores.",
+                          "Number of event loops in the broker; mosquitto has 1. Each runs on its "
+                          "own core if one is free. The maximum is that of a host's cores.",
                           UintegerValue(1),
                           MakeUintegerAccessor(&MqttBroker::m_threads),
                           MakeUintegerChecker<uint32_t>(1, 8192))
@@ -127,28 +129,31 @@ MqttBroker::GetTypeId()
                           MakeBooleanAccessor(&MqttBroker::m_noDelay),
                           MakeBooleanChecker())
             .AddAttribute("MaxConnections",
-                          "Clients connected at a time; a further connection is closed at "
-                          "once, as mosquitto does (max_connections). 0: no limit.",
+                          "Maximum number of concurrent client connections. Additional connections "
+                          "are closed immediately, as in mosquitto (max_connections). 0: no limit.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&MqttBroker::m_maxConnections),
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute("MaxInflightMessages",
-                          "Messages of QoS 1 and 2 under way to a client at a time; further ones "
-                          "wait. 0: no limit. A client's own Receive Maximum takes its place. "
-                          "See Mosquitto, too. Default: mosquitto 2.0, max_inflight_messages.",
+                          "Maximum number of QoS 1 and 2 messages in flight to a client; "
+                          "additional messages are queued. 0: no limit. A client's Receive Maximum "
+                          "overrides it. See also mqtt.mosquitto. Default: mosquitto 2.0, "
+                          "max_inflight_messages.",
                           UintegerValue(20),
                           MakeUintegerAccessor(&MqttBroker::m_maxInflight),
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute("MaxQueuedMessages",
-                          "Messages of QoS 1 and 2 that wait for a client; further ones are "
-                          "dropped. So are those of QoS 0 while as many packets wait for its "
-                          "socket. 0: no limit. Default: mosquitto 2.0, max_queued_messages.",
+                          "Maximum number of QoS 1 and 2 messages queued for a client; additional "
+                          "messages are dropped. QoS 0 messages are dropped while this many "
+                          "packets are waiting for the client's socket. 0: no limit. Default: "
+                          "mosquitto 2.0, max_queued_messages.",
                           UintegerValue(1000),
                           MakeUintegerAccessor(&MqttBroker::m_maxQueued),
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute("MaxQueuedBytes",
-                          "[B] of payloads that wait for a client, beside MaxQueuedMessages. "
-                          "0: no limit. Default: mosquitto 2.0, max_queued_bytes.",
+                          "Maximum total size of the payloads queued for a client [B]. It applies "
+                          "in addition to mqtt.maxQueuedMessages. 0: no limit. Default: mosquitto "
+                          "2.0, max_queued_bytes.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&MqttBroker::m_maxQueuedBytes),
                           MakeUintegerChecker<uint64_t>())
@@ -162,16 +167,17 @@ MqttBroker::GetTypeId()
                           MakeStringAccessor(&MqttBroker::m_mosquitto),
                           MakeStringChecker())
             .AddAttribute("RedispatchShared",
-                          "Whether a message of a shared subscription goes to another member when "
-                          "the one that was to get it has gone: at QoS 1 if it was not "
-                          "acknowledged, at QoS 2 if it was not sent (MQTT 5.0, 4.8.2). Else it "
-                          "waits for that member, as in mosquitto 2.0.",
+                          "Whether a message of a shared subscription is reassigned to another "
+                          "member if its recipient disconnects. This applies to unacknowledged QoS "
+                          "1 messages and to unsent QoS 2 messages (MQTT 5.0, 4.8.2). Otherwise "
+                          "the message stays queued for its recipient, as in mosquitto 2.0.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&MqttBroker::m_redispatchShared),
                           MakeBooleanChecker())
             .AddAttribute("MaxPacketSize",
-                          "[B] that a packet of a client may have (MQTT 5.0, 3.2.2.3.6); a "
-                          "larger one ends its connection. 0: as MQTT allows.",
+                          "Maximum size of a client's packet [B] (MQTT 5.0, 3.2.2.3.6). The broker "
+                          "disconnects a client that sends a larger one. 0: the maximum that MQTT "
+                          "allows.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&MqttBroker::m_maxPacketSize),
                           MakeUintegerChecker<uint32_t>())
@@ -231,17 +237,18 @@ MqttBroker::GetTypeId()
                           MakeTimeAccessor(&MqttBroker::m_sysInterval),
                           MakeTimeChecker(Time(0)))
             .AddAttribute("Persistence",
-                          "Whether lasting sessions, their subscriptions and messages, and "
-                          "retained messages are saved to disk every AutosaveInterval. After a "
-                          "crash the broker has them as of the last save. Default: mosquitto 2.0, "
-                          "persistence.",
+                          "Whether the broker saves retained messages and persistent sessions, "
+                          "with their subscriptions and messages, to disk every "
+                          "mqtt.autosaveInterval. After a crash, it restores the last saved state. "
+                          "Default: mosquitto 2.0, persistence.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&MqttBroker::m_persistence),
                           MakeBooleanChecker())
             .AddAttribute("AutosaveInterval",
-                          "How long a broker with Persistence waits from its start or a save to "
-                          "the next save; like mosquitto, it waits 1 s more. 0: it never saves "
-                          "while it runs. Default: mosquitto 2.0, autosave_interval.",
+                          "Interval at which a broker with mqtt.persistence saves its state, "
+                          "starting when the broker starts. As in mosquitto, each interval takes 1 "
+                          "s longer. 0: the broker never saves while it runs. Default: mosquitto "
+                          "2.0, autosave_interval.",
                           TimeValue(Seconds(1800)),
                           MakeTimeAccessor(&MqttBroker::m_autosaveInterval),
                           MakeTimeChecker(Time(0)))

@@ -397,8 +397,8 @@ MqttClient::AddConnection(TypeId tid)
 {
     return tid
         .AddAttribute("ProtocolVersion",
-                      "The protocol level in CONNECT (MQTT 5.0, 3.1.2.2): 4 is MQTT 3.1.1, 5 is "
-                      "MQTT 5.0.",
+                      "Protocol level that clients send in CONNECT (MQTT 5.0, 3.1.2.2): 4 is MQTT "
+                      "3.1.1, and 5 is MQTT 5.0.",
                       UintegerValue(4),
                       MakeUintegerAccessor(&MqttClient::m_version),
                       MakeUintegerChecker<uint8_t>(4, 5))
@@ -414,8 +414,9 @@ MqttClient::AddConnection(TypeId tid)
                       MakeAddressChecker())
         .AddAttribute(
             "NoDelay",
-            "Whether small messages go at once (TCP_NODELAY), or one waits until the peer "
-            "has the one before (Nagle), as by the defaults of mosquitto and libmosquitto",
+            "true: small messages are sent immediately (TCP_NODELAY). false: Nagle's algorithm "
+            "delays a small message until the previous data is acknowledged, which is the default "
+            "of mosquitto and libmosquitto.",
             BooleanValue(true),
             MakeBooleanAccessor(&MqttClient::m_noDelay),
             MakeBooleanChecker())
@@ -438,43 +439,45 @@ MqttClient::AddConnection(TypeId tid)
                       MakeBooleanChecker())
         .AddAttribute(
             "KeepAlive",
-            "The longest silence of this client (MQTT 5.0, 3.1.2.10), and of the server: then "
-            "PINGREQ is sent, and the connection given up if PINGRESP does not come as long again, "
-            "or no CONNACK as long after CONNECT, or no answer in TLS's handshake. Told to the "
-            "server in whole seconds, rounded up; 0: off. A Server Keep Alive takes its place. The "
-            "default is that of mosquitto_sub 2.0.11.",
+            "Keep-alive interval (MQTT 5.0, 3.1.2.10). A client sends PINGREQ when it has sent "
+            "nothing, or received nothing, for this long. The interval is also the timeout for "
+            "PINGRESP, for CONNACK and for responses in the TLS handshake; when it expires, the "
+            "client closes the connection. CONNECT carries it rounded up to whole seconds, and a "
+            "Server Keep Alive overrides it. 0: no keep-alive. Default: that of mosquitto_sub "
+            "2.0.11.",
             TimeValue(Seconds(60)),
             MakeTimeAccessor(&MqttClient::m_keepAlive),
             MakeTimeChecker(Time(0), Seconds(UINT16_MAX)))
         .AddAttribute("ConnectTimeout",
-                      "How long the client waits for the server's transport to answer; then it "
-                      "begins anew, as after the loss of a connection. 0: as long as the transport "
-                      "tries. The default is that of paho.mqtt.python 1.6.1 (client.py, "
-                      "_connect_timeout).",
+                      "Timeout for establishing the transport connection to the broker. When it "
+                      "expires, the client retries as it does after a lost connection. 0: the "
+                      "client waits until the transport itself times out. Default: that of "
+                      "paho.mqtt.python 1.6.1 (client.py, _connect_timeout).",
                       TimeValue(Seconds(5)),
                       MakeTimeAccessor(&MqttClient::m_connectTimeout),
                       MakeTimeChecker(Time(0)))
         .AddAttribute("SendMaximum",
-                      "The most messages of QoS 1 and 2 that this client has under way, beside the "
-                      "server's Receive Maximum; further ones wait. The default is that of "
-                      "mosquitto_pub 2.0.11 (MOSQ_OPT_SEND_MAXIMUM) and paho.mqtt.python 1.6.1.",
+                      "Maximum number of QoS 1 and 2 messages that a client has in flight; "
+                      "additional messages are queued. The broker's Receive Maximum also applies. "
+                      "Default: that of mosquitto_pub 2.0.11 (MOSQ_OPT_SEND_MAXIMUM) and "
+                      "paho.mqtt.python 1.6.1.",
                       UintegerValue(20),
                       MakeUintegerAccessor(&MqttClient::m_sendMaximum),
                       MakeUintegerChecker<uint16_t>(1))
         .AddAttribute("ReconnectDelay",
-                      "The time from the loss of a connection to the next attempt; doubled each "
-                      "time, up to MaximumReconnectDelay, until a connection has lasted 30 s. 0: "
-                      "the client does not come back. It never does when it was refused for good "
-                      "or its session was taken over. The defaults are those of paho.mqtt.python "
-                      "1.6 (client.py, reconnect_delay_set) and aws-c-mqtt (mqtt5_utils.h), which "
-                      "has the 30 s.",
+                      "Initial delay before a client reconnects. The delay doubles with each "
+                      "attempt, up to 120 s (attribute MaximumReconnectDelay), and is reset once a "
+                      "connection has been up for 30 s. 0: the client does not reconnect. It never "
+                      "reconnects after a permanent refusal or a session takeover. The delays are "
+                      "those of paho.mqtt.python 1.6 (client.py, reconnect_delay_set), and the 30 "
+                      "s are from aws-c-mqtt (mqtt5_utils.h).",
                       TimeValue(Seconds(1)),
                       MakeTimeAccessor(&MqttClient::m_reconnectDelay),
                       MakeTimeChecker(Time(0)))
         .AddAttribute("ReconnectJitter",
-                      "A time that is drawn uniformly from zero to this is added to each delay "
-                      "before an attempt to reconnect, so that clients do not come back together. "
-                      "paho.mqtt.python 1.6.1 has none; Azure's SDK for C has 5 s "
+                      "Maximum random time that is added to each reconnect delay, so that clients "
+                      "do not all reconnect at once. The time is drawn uniformly. paho.mqtt.python "
+                      "1.6.1 has no jitter; Azure's SDK for C uses 5 s "
                       "(az_mqtt5_connection_config.h).",
                       TimeValue(Time(0)),
                       MakeTimeAccessor(&MqttClient::m_reconnectJitter),

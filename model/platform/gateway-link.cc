@@ -68,7 +68,8 @@ GatewayLink::GetTypeId()
                             .SetGroupName("IotLedger")
                             .AddConstructor<GatewayLink>()
                             .AddAttribute("Qos",
-                                          "MQTT quality of service of calls and answers",
+                                          "MQTT quality of service (QoS) of the calls to gateways "
+                                          "and of their responses.",
                                           UintegerValue(1),
                                           MakeUintegerAccessor(&GatewayLink::m_qos),
                                           MakeUintegerChecker<uint8_t>(0, 2))

@@ -41,12 +41,12 @@ PlatformGateway::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<PlatformGateway>()
             .AddAttribute("BatchSize",
-                          "Most calls of devices that make one request",
+                          "Maximum number of calls that a gateway combines into one request.",
                           UintegerValue(1),
                           MakeUintegerAccessor(&PlatformGateway::m_batchSize),
                           MakeUintegerChecker<uint32_t>(1, 100'000))
             .AddAttribute("BatchTimeout",
-                          "Longest time that a call waits for others to make one request with",
+                          "Maximum time that a call waits at a gateway for its batch to fill.",
                           TimeValue(Seconds(1)),
                           MakeTimeAccessor(&PlatformGateway::m_batchTimeout),
                           MakeTimeChecker(Time()))

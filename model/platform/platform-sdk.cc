@@ -81,9 +81,9 @@ PlatformSdk::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<PlatformSdk>()
             .AddAttribute("OrderReads",
-                          "Reads are ordered and committed like writes, as the platform's own SDK "
-                          "does it (nexus-lab/iot-service-blockchain, sdk/go/contract.go); "
-                          "otherwise one peer evaluates them",
+                          "true: reads are ordered and committed like writes, as in the platform's "
+                          "own SDK (nexus-lab/iot-service-blockchain, sdk/go/contract.go). false: "
+                          "one peer evaluates each read.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&PlatformSdk::m_ordersReads),
                           MakeBooleanChecker())

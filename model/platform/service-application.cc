@@ -29,14 +29,14 @@ ServiceApplication::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<ServiceApplication>()
             .AddAttribute("ResponseTimeout",
-                          "From a request until its response is no longer waited for. Source: "
-                          "nexus-lab/iot-service-blockchain-samples, parrot",
+                          "Timeout for the response to a request. Source: "
+                          "nexus-lab/iot-service-blockchain-samples, parrot.",
                           TimeValue(Seconds(60)),
                           MakeTimeAccessor(&ServiceApplication::m_responseTimeout),
                           MakeTimeChecker(MilliSeconds(1)))
             .AddAttribute("RefreshInterval",
-                          "How long a service that was found in the registry is taken to be there; "
-                          "0: it is looked for before each request",
+                          "How long an application caches a service that it has found in the "
+                          "registry. 0: it looks the service up before each request.",
                           TimeValue(Time()),
                           MakeTimeAccessor(&ServiceApplication::m_refreshInterval),
                           MakeTimeChecker(Time()))

@@ -29,22 +29,24 @@ TimedAction::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<TimedAction>()
             .AddAttribute("ComputeTime",
-                          "Mean time that a request takes of a core of speed 1",
+                          "Mean CPU time per request, on a core of speed 1.",
                           TimeValue(Time()),
                           MakeTimeAccessor(&TimedAction::m_computeTime),
                           MakeTimeChecker(Time()))
             .AddAttribute("ActTime",
-                          "Mean time that a request takes besides, of no processor",
+                          "Mean time that the device takes to act on a request, in addition to "
+                          "computeTime. It uses no CPU.",
                           TimeValue(Time()),
                           MakeTimeAccessor(&TimedAction::m_actTime),
                           MakeTimeChecker(Time()))
             .AddAttribute("Variation",
-                          "Standard deviation of these times, as a share of their means",
+                          "Standard deviation of computeTime and actTime, as a fraction of their "
+                          "means.",
                           DoubleValue(0),
                           MakeDoubleAccessor(&TimedAction::m_variation),
                           MakeDoubleChecker<double>(0, 10))
             .AddAttribute("AnswerBytes",
-                          "Size of what the service returns [B]",
+                          "Size of the service's response [B].",
                           UintegerValue(2),
                           MakeUintegerAccessor(&TimedAction::m_answerBytes),
                           MakeUintegerChecker<uint32_t>(0, 10'000'000));

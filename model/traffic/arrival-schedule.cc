@@ -38,27 +38,30 @@ ArrivalSchedule::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<ArrivalSchedule>()
             .AddAttribute("Arrivals",
-                          "How messages follow each other: periodic, poisson, bursts or recorded",
+                          "Arrival process of the messages or requests: periodic, poisson, bursts "
+                          "or recorded.",
                           StringValue("periodic"),
                           MakeStringAccessor(&ArrivalSchedule::m_arrivals),
                           MakeStringChecker())
             .AddAttribute("Interval",
-                          "From one message to the next (poisson: in the mean)",
+                          "Time between two messages or requests. With poisson arrivals, it is the "
+                          "mean.",
                           TimeValue(Seconds(10)),
                           MakeTimeAccessor(&ArrivalSchedule::m_interval),
                           MakeTimeChecker(MicroSeconds(1)))
             .AddAttribute("Jitter",
-                          "How late a message can be, drawn uniformly (periodic)",
+                          "Maximum random delay of each message or request, drawn uniformly "
+                          "(periodic arrivals).",
                           TimeValue(Time()),
                           MakeTimeAccessor(&ArrivalSchedule::m_jitter),
                           MakeTimeChecker(Time()))
             .AddAttribute("BurstLength",
-                          "How long messages come, in the mean (bursts)",
+                          "Mean duration of a burst (arrivals: bursts).",
                           TimeValue(Minutes(1)),
                           MakeTimeAccessor(&ArrivalSchedule::m_burstLength),
                           MakeTimeChecker(MicroSeconds(1)))
             .AddAttribute("Pause",
-                          "How long none comes between bursts, in the mean (bursts)",
+                          "Mean pause between two bursts (arrivals: bursts).",
                           TimeValue(Minutes(9)),
                           MakeTimeAccessor(&ArrivalSchedule::m_pause),
                           MakeTimeChecker(Time()));

@@ -51,13 +51,14 @@ TelemetryPublisher::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<TelemetryPublisher>()
             .AddAttribute("Payload",
-                          "Size of a message's payload [B]",
+                          "Payload size of each message [B].",
                           UintegerValue(100),
                           MakeUintegerAccessor(&TelemetryPublisher::m_payload),
                           // An MQTT packet holds at most 268,435,455 B (MQTT 3.1.1, 2.2.3).
                           MakeUintegerChecker<uint64_t>(ID_SIZE, 268000000))
             .AddAttribute("Qos",
-                          "MQTT quality of service of the messages",
+                          "MQTT quality of service (QoS) of the messages. In a scenario, the "
+                          "default is mqtt.qos.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&TelemetryPublisher::m_qos),
                           MakeUintegerChecker<uint8_t>(0, 2))

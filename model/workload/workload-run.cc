@@ -44,23 +44,24 @@ WorkloadRun::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<WorkloadRun>()
             .AddAttribute("LoopTime",
-                          "Work of a turn of a worker's event loop, in which it hands one "
-                          "transaction to the client, whose own work is not in it [s]. Source: an "
-                          "assumption, the order of a turn of Node.js with little to do. Above 0: "
-                          "a controller that does not sleep would stop the clock",
+                          "CPU time of one iteration of a worker's event loop, which passes one "
+                          "transaction to a client [s]. It excludes the client's own work. It must "
+                          "be above 0, or a rate controller that never sleeps would keep simulated "
+                          "time from advancing. Default: an assumption, the order of magnitude of "
+                          "a nearly idle iteration in Node.js.",
                           TimeValue(MicroSeconds(10)),
                           MakeTimeAccessor(&WorkloadRun::m_loopTime),
                           MakeTimeChecker(NanoSeconds(1)))
             .AddAttribute("ShortestSleep",
-                          "Shortest sleep of a Caliper controller, also taken for one of no or "
-                          "negative length [s]. Source: Node.js, timers: setTimeout takes what is "
-                          "below 1 ms for 1 ms",
+                          "Minimum sleep time of a Caliper rate controller; sleeps of zero or "
+                          "negative length also take this long [s]. Source: Node.js timers, where "
+                          "setTimeout rounds delays below 1 ms up to 1 ms.",
                           TimeValue(MilliSeconds(1)),
                           MakeTimeAccessor(&WorkloadRun::m_shortestSleep),
                           MakeTimeChecker(Time(0), Seconds(1)))
             .AddAttribute("RoundPause",
-                          "From the end of a round to the start of the next [s]. Source: "
-                          "Hyperledger Caliper 0.5, round-orchestrator.js",
+                          "Pause between the end of a round and the start of the next [s]. Source: "
+                          "Hyperledger Caliper 0.5, round-orchestrator.js.",
                           TimeValue(Seconds(5)),
                           MakeTimeAccessor(&WorkloadRun::m_roundPause),
                           MakeTimeChecker(Time(0)))

@@ -66,23 +66,24 @@ FabricClient::GetTypeId()
                           MakePointerAccessor(&FabricClient::m_costs),
                           MakePointerChecker<FabricClientCosts>())
             .AddAttribute("EvaluateTimeout",
-                          "Time that evaluating a transaction at a peer may take. Default of all "
-                          "four: Hyperledger Caliper 0.5, PeerGateway.js and v2/FabricGateway.js.",
+                          "Timeout for evaluating a transaction at a peer. The defaults of all "
+                          "four timeouts are those of Hyperledger Caliper 0.5 (PeerGateway.js and "
+                          "v2/FabricGateway.js).",
                           TimeValue(Seconds(60)),
                           MakeTimeAccessor(&FabricClient::m_evaluateTimeout),
                           MakeTimeChecker(NanoSeconds(1)))
             .AddAttribute("EndorseTimeout",
-                          "Time that a call for endorsements may take.",
+                          "Timeout for collecting the endorsements of a transaction.",
                           TimeValue(Seconds(60)),
                           MakeTimeAccessor(&FabricClient::m_endorseTimeout),
                           MakeTimeChecker(NanoSeconds(1)))
             .AddAttribute("SubmitTimeout",
-                          "Time that submitting an endorsed transaction may take.",
+                          "Timeout for submitting an endorsed transaction.",
                           TimeValue(Seconds(60)),
                           MakeTimeAccessor(&FabricClient::m_submitTimeout),
                           MakeTimeChecker(NanoSeconds(1)))
             .AddAttribute("CommitStatusTimeout",
-                          "Time that the client waits to hear of a commit.",
+                          "Timeout for receiving the commit status of a transaction.",
                           TimeValue(Seconds(60)),
                           MakeTimeAccessor(&FabricClient::m_commitStatusTimeout),
                           MakeTimeChecker(NanoSeconds(1)))

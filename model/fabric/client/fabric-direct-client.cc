@@ -43,18 +43,18 @@ FabricDirectClient::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<FabricDirectClient>()
             .AddAttribute("EventStrategy",
-                          "Peers that a client hears of a commit from: those of its organisation "
-                          "(msp) or all (network), and whether it waits for each of them (all) or "
-                          "the first (any). Default: fabric-network 2.2, gateway.ts; the settings "
-                          "that come with Caliper say msp_any.",
+                          "Peers whose commit events a client listens to: those of its "
+                          "organization (msp) or all peers (network). It waits for all of them "
+                          "(all) or for the first (any). Default: that of fabric-network 2.2 "
+                          "(gateway.ts); Caliper's default configuration uses msp_any.",
                           StringValue("msp_all"),
                           MakeStringAccessor(&FabricDirectClient::m_eventStrategy),
                           MakeStringChecker())
             .AddAttribute("QueryStrategy",
-                          "Peer of its organisation that a client evaluates at: always the same "
-                          "while it answers (msp_single), or each in turn (msp_round_robin). "
-                          "Default: fabric-network 2.2, gateway.ts; the settings that come with "
-                          "Caliper say msp_round_robin.",
+                          "Which peer of its organization a client queries: the same peer for as "
+                          "long as it responds (msp_single), or each peer in turn "
+                          "(msp_round_robin). Default: that of fabric-network 2.2 (gateway.ts); "
+                          "Caliper's default configuration uses msp_round_robin.",
                           StringValue("msp_single"),
                           MakeStringAccessor(&FabricDirectClient::m_queryStrategy),
                           MakeStringChecker());

@@ -128,8 +128,8 @@ FabricOrderer::GetTypeId()
             .AddConstructor<FabricOrderer>()
             .AddAttribute(
                 "Version",
-                "Release of Fabric whose rules and defaults hold where releases differ: "
-                "2.4, 2.5 or 3.1.",
+                "Fabric release whose behavior and defaults apply where releases differ: 2.4, 2.5 "
+                "or 3.1.",
                 StringValue("2.4"),
                 MakeStringAccessor(&FabricOrderer::SetVersion, &FabricOrderer::GetVersion),
                 MakeStringChecker())

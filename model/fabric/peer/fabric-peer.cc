@@ -41,7 +41,7 @@ FabricPeer::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<FabricPeer>()
             .AddAttribute("Version",
-                          "Release of Fabric whose rules and defaults hold where releases differ: "
+                          "Fabric release whose behavior and defaults apply where releases differ: "
                           "2.4, 2.5 or 3.1.",
                           StringValue("2.4"),
                           MakeStringAccessor(&FabricPeer::SetVersion, &FabricPeer::GetVersion),
@@ -57,47 +57,50 @@ FabricPeer::GetTypeId()
                           MakePointerAccessor(&FabricPeer::m_chaincodeCosts),
                           MakePointerChecker<ChaincodeCosts>())
             .AddAttribute("EndorserConcurrency",
-                          "Proposals from the network in progress at most; 0: any number. "
-                          "core.yaml, peer.limits.concurrency.endorserService.",
+                          "Maximum number of concurrent proposals that a peer accepts from the "
+                          "network. 0: no limit. Source: core.yaml, "
+                          "peer.limits.concurrency.endorserService.",
                           UintegerValue(2500),
                           MakeUintegerAccessor(&FabricPeer::endorserLimit),
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute("DeliverConcurrency",
-                          "Deliver and DeliverFiltered calls in progress at most; 0: any number. "
-                          "core.yaml, peer.limits.concurrency.deliverService.",
+                          "Maximum number of concurrent Deliver and DeliverFiltered calls per "
+                          "peer. 0: no limit. Source: core.yaml, "
+                          "peer.limits.concurrency.deliverService.",
                           UintegerValue(2500),
                           MakeUintegerAccessor(&FabricPeer::deliverLimit),
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute(
                 "GatewayConcurrency",
-                "Calls of the gateway in progress at most, waiting CommitStatus calls "
-                "included; 0: any number. core.yaml, peer.limits.concurrency.gatewayService.",
+                "Maximum number of concurrent gateway calls per peer, including waiting "
+                "CommitStatus calls. 0: no limit. Source: core.yaml, "
+                "peer.limits.concurrency.gatewayService.",
                 UintegerValue(500),
                 MakeUintegerAccessor(&FabricPeer::gatewayLimit),
                 MakeUintegerChecker<uint32_t>())
             .AddAttribute(
                 "ValidatorPoolSize",
-                "Transactions of a block validated at once; 0: as many as the machine has "
-                "cores. core.yaml, peer.validatorPoolSize.",
+                "Number of a block's transactions that a peer validates in parallel. 0: the number "
+                "of its host's cores. Source: core.yaml, peer.validatorPoolSize.",
                 UintegerValue(0),
                 MakeUintegerAccessor(&FabricPeer::validatorPoolSize),
                 MakeUintegerChecker<uint32_t>())
             .AddAttribute("ExecuteTimeout",
-                          "Time that the peer gives a chaincode to execute a proposal. core.yaml, "
+                          "Timeout for a chaincode to execute a proposal. Source: core.yaml, "
                           "chaincode.executetimeout.",
                           TimeValue(Seconds(30)),
                           MakeTimeAccessor(&FabricPeer::executeTimeout),
                           MakeTimeChecker(NanoSeconds(1)))
             .AddAttribute("EndorsementTimeout",
-                          "Time that the gateway gives another peer to endorse. core.yaml, "
-                          "peer.gateway.endorsementTimeout.",
+                          "Timeout for the gateway's endorsement request to another peer. Source: "
+                          "core.yaml, peer.gateway.endorsementTimeout.",
                           TimeValue(Seconds(30)),
                           MakeTimeAccessor(&FabricPeer::endorsementTimeout),
                           MakeTimeChecker(NanoSeconds(1)))
             .AddAttribute("BroadcastTimeout",
-                          "Time that the gateway gives an orderer to take a transaction, from "
-                          "Version 2.5 on; before, it waits as long as the client. core.yaml, "
-                          "peer.gateway.broadcastTimeout.",
+                          "Timeout for an orderer to accept a transaction from the gateway, in "
+                          "Fabric 2.5 and later. In earlier versions, the gateway waits as long as "
+                          "the client does. Source: core.yaml, peer.gateway.broadcastTimeout.",
                           TimeValue(Seconds(30)),
                           MakeTimeAccessor(&FabricPeer::broadcastTimeout),
                           MakeTimeChecker(NanoSeconds(1)))
@@ -116,13 +119,15 @@ FabricPeer::GetTypeId()
                 MakeIntegerChecker<int64_t>())
             .AddAttribute(
                 "Gossip",
-                "Whether the peer gossips at all. Without, gateways know no ledger heights.",
+                "Whether peers use gossip. Without it, gateways do not know the ledger heights of "
+                "other peers.",
                 BooleanValue(true),
                 MakeBooleanAccessor(&FabricPeer::isGossipEnabled),
                 MakeBooleanChecker())
             .AddAttribute("BlockGossip",
-                          "Whether it passes blocks on to peers of its organisation; Fabric 3's "
-                          "default is false. core.yaml, peer.deliveryclient.blockGossipEnabled.",
+                          "Whether a peer forwards blocks to the other peers of its organization. "
+                          "The default in Fabric 3 is false. Source: core.yaml, "
+                          "peer.deliveryclient.blockGossipEnabled.",
                           BooleanValue(true),
                           MakeBooleanAccessor(&FabricPeer::isBlockGossipEnabled),
                           MakeBooleanChecker())
@@ -134,49 +139,51 @@ FabricPeer::GetTypeId()
                           MakeBooleanChecker())
             .AddAttribute(
                 "PublishStateInfoInterval",
-                "How often a changed ledger height is told, and others' are asked for. "
-                "core.yaml, peer.gossip.publishStateInfoInterval, requestStateInfoInterval.",
+                "Interval at which a peer publishes its ledger height, if it has changed, and "
+                "requests those of other peers. Source: core.yaml, "
+                "peer.gossip.publishStateInfoInterval, requestStateInfoInterval.",
                 TimeValue(Seconds(4)),
                 MakeTimeAccessor(&FabricPeer::stateInfoInterval),
                 MakeTimeChecker(shortest))
             .AddAttribute(
                 "AliveTimeInterval",
-                "How often an alive message is sent. core.yaml, peer.gossip.aliveTimeInterval.",
+                "Interval between a peer's alive messages. Source: core.yaml, "
+                "peer.gossip.aliveTimeInterval.",
                 TimeValue(Seconds(5)),
                 MakeTimeAccessor(&FabricPeer::aliveInterval),
                 MakeTimeChecker(shortest))
             .AddAttribute("AliveExpirationTimeout",
-                          "Silence after which a peer counts as dead. core.yaml, "
-                          "peer.gossip.aliveExpirationTimeout.",
+                          "Timeout after which a silent peer is considered dead. Source: "
+                          "core.yaml, peer.gossip.aliveExpirationTimeout.",
                           TimeValue(Seconds(25)),
                           MakeTimeAccessor(&FabricPeer::aliveExpiration),
                           MakeTimeChecker(shortest))
             .AddAttribute("ReconnectInterval",
-                          "How often dead peers are tried again. core.yaml, "
-                          "peer.gossip.reconnectInterval.",
+                          "Interval between attempts to reconnect to dead peers. Source: "
+                          "core.yaml, peer.gossip.reconnectInterval.",
                           TimeValue(Seconds(25)),
                           MakeTimeAccessor(&FabricPeer::reconnectInterval),
                           MakeTimeChecker(shortest))
             .AddAttribute("PullInterval",
-                          "How often mates are asked for missing blocks. core.yaml, "
-                          "peer.gossip.pullInterval.",
+                          "Interval at which a peer asks other peers of its organization for "
+                          "missing blocks. Source: core.yaml, peer.gossip.pullInterval.",
                           TimeValue(Seconds(4)),
                           MakeTimeAccessor(&FabricPeer::pullInterval),
                           MakeTimeChecker(shortest))
             .AddAttribute("MaxPropagationBurstLatency",
-                          "Time for which blocks gather before they are passed on. core.yaml, "
-                          "peer.gossip.maxPropagationBurstLatency.",
+                          "Maximum time for which a peer buffers blocks before it forwards them. "
+                          "Source: core.yaml, peer.gossip.maxPropagationBurstLatency.",
                           TimeValue(MilliSeconds(10)),
                           MakeTimeAccessor(&FabricPeer::propagationLatency),
                           MakeTimeChecker(Seconds(0)))
             .AddAttribute("MaxPropagationBurstSize",
-                          "Blocks that are passed on at once without waiting. core.yaml, "
-                          "peer.gossip.maxPropagationBurstSize.",
+                          "Number of buffered blocks at which a peer forwards them immediately. "
+                          "Source: core.yaml, peer.gossip.maxPropagationBurstSize.",
                           UintegerValue(10),
                           MakeUintegerAccessor(&FabricPeer::propagationBurst),
                           MakeUintegerChecker<uint32_t>(1))
             .AddAttribute("PropagatePeerNum",
-                          "Peers that a gossip message goes to. core.yaml, "
+                          "Number of peers that each gossip message is sent to. Source: core.yaml, "
                           "peer.gossip.propagatePeerNum.",
                           UintegerValue(3),
                           MakeUintegerAccessor(&FabricPeer::propagationPeers),

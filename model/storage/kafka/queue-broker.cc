@@ -141,8 +141,8 @@ QueueBroker::AddReplication(TypeId tid)
 {
     return tid
         .AddAttribute("MinInsyncReplicas",
-                      "How many replicas must have a record before a producer with acks=all is "
-                      "answered; Kafka 3.9, min.insync.replicas",
+                      "Minimum number of replicas that must have a record before a producer with "
+                      "acks=all gets its acknowledgement (Kafka 3.9, min.insync.replicas).",
                       UintegerValue(1),
                       MakeUintegerAccessor(&QueueBroker::m_minInsyncReplicas),
                       MakeUintegerChecker<uint32_t>(1))

@@ -73,9 +73,9 @@ QueueConsumer::AddGroup(TypeId tid)
                       MakeStringAccessor(&QueueConsumer::m_groupId),
                       MakeStringChecker())
         .AddAttribute("SessionTimeout",
-                      "After this time without a heartbeat a member is out [s]; brokers take what "
-                      "their GroupMinSessionTimeout and GroupMaxSessionTimeout allow; Kafka 3.9, "
-                      "session.timeout.ms",
+                      "Time without a heartbeat after which a consumer is removed from its group "
+                      "[s]. Brokers accept values between their attributes GroupMinSessionTimeout "
+                      "and GroupMaxSessionTimeout. Source: Kafka 3.9, session.timeout.ms.",
                       TimeValue(Seconds(45)),
                       MakeTimeAccessor(&QueueConsumer::m_sessionTimeout),
                       MakeTimeChecker(MilliSeconds(1)))

@@ -77,8 +77,10 @@ QueueProducer::AddDelivery(TypeId tid)
 {
     return tid
         .AddAttribute("Acks",
-                      "Who must have a record before it counts as sent: 0, 1 (the leader) or all "
-                      "(the in-sync replicas); Kafka 3.9, acks",
+                      "Which replicas must have a record before the producer considers it sent: 1 "
+                      "(the leader) or all (the in-sync replicas). The value 0 (no "
+                      "acknowledgement) is available only in C++, not in scenarios. Source: Kafka "
+                      "3.9, acks.",
                       StringValue("all"),
                       MakeStringAccessor(&QueueProducer::SetAcks, &QueueProducer::GetAcks),
                       MakeStringChecker())

@@ -53,18 +53,19 @@ StreamPublisher::GetTypeId()
                           MakeStringAccessor(&StreamPublisher::m_key),
                           MakeStringChecker())
             .AddAttribute("FrameRate",
-                          "Pictures per second (default: crystalball's)",
+                          "Frames per second. Default: that of the application crystalball.",
                           DoubleValue(10),
                           MakeDoubleAccessor(&StreamPublisher::m_frameRate),
                           MakeDoubleChecker<double>(0.01, 1000))
             .AddAttribute("BitRate",
-                          "Of the video, in the mean (default: IEEE 802.11-14/0571r12, table 5, "
-                          "buffered video of the lowest rate)",
+                          "Mean bit rate of the video. Default: the lowest rate for buffered video "
+                          "in IEEE 802.11-14/0571r12, table 5.",
                           DataRateValue(DataRate("2Mbps")),
                           MakeDataRateAccessor(&StreamPublisher::m_bitRate),
                           MakeDataRateChecker())
             .AddAttribute("KeyFrameInterval",
-                          "Pictures from one key frame to the next (default: x264's keyint)",
+                          "Number of frames from one key frame to the next. Default: x264's "
+                          "keyint.",
                           UintegerValue(250),
                           MakeUintegerAccessor(&StreamPublisher::m_keyFrameInterval),
                           MakeUintegerChecker<uint32_t>(1))

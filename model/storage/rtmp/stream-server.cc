@@ -86,8 +86,9 @@ StreamServer::GetTypeId()
                           MakeUintegerAccessor(&StreamServer::m_port),
                           MakeUintegerChecker<uint16_t>(1))
             .AddAttribute("GopCache",
-                          "Whether a viewer first gets the last group of pictures, and does not "
-                          "wait for the next key frame (default: Node-Media-Server's)",
+                          "Whether the server sends a new viewer the latest group of pictures "
+                          "(GOP), so that it need not wait for the next key frame. Default: that "
+                          "of Node-Media-Server.",
                           BooleanValue(true),
                           MakeBooleanAccessor(&StreamServer::m_hasGopCache),
                           MakeBooleanChecker())
@@ -98,8 +99,9 @@ StreamServer::GetTypeId()
                           MakeUintegerAccessor(&StreamServer::m_queue),
                           MakeUintegerChecker<uint32_t>(4))
             .AddAttribute("TokenLifetime",
-                          "How long a token can be used. The default, a year, stands for the "
-                          "server of crystalball, where tokens do not expire",
+                          "How long a viewer's access token is valid. The default of one year "
+                          "models the server of the application crystalball, whose tokens do not "
+                          "expire.",
                           TimeValue(Days(365)),
                           MakeTimeAccessor(&StreamServer::m_tokenLifetime),
                           MakeTimeChecker(Time()))

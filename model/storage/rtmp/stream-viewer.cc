@@ -39,13 +39,15 @@ StreamViewer::GetTypeId()
                           MakeAddressAccessor(&StreamViewer::m_remote),
                           MakeAddressChecker())
             .AddAttribute("StartBuffer",
-                          "How much video has to wait before playing starts (default: ExoPlayer "
-                          "2.16.1, which crystalball's app has)",
+                          "Duration of video that a player buffers before playback starts. "
+                          "Default: that of ExoPlayer 2.16.1, which the application crystalball "
+                          "uses.",
                           TimeValue(MilliSeconds(2500)),
                           MakeTimeAccessor(&StreamViewer::m_startBuffer),
                           MakeTimeChecker(Time()))
             .AddAttribute("ResumeBuffer",
-                          "The same after playing has stalled",
+                          "Duration of video that a player buffers before playback resumes after a "
+                          "stall.",
                           TimeValue(Seconds(5)),
                           MakeTimeAccessor(&StreamViewer::m_resumeBuffer),
                           MakeTimeChecker(Time()))

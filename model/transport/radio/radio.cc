@@ -29,23 +29,25 @@ Radio::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<Radio>()
             .AddAttribute("Jitter",
-                          "Standard deviation of a link's one-way delay, whose mean stays as it is",
+                          "Standard deviation of the link's one-way delay. It does not change the "
+                          "mean delay.",
                           TimeValue(Time()),
                           MakeTimeAccessor(&Radio::m_jitter),
                           MakeTimeChecker(Time(), Hours(1)))
             .AddAttribute(
                 "Duty",
-                "Share of the time in which the node may send; it pauses after each packet",
+                "Duty cycle: the fraction of time in which the node may transmit. The node pauses "
+                "after each packet to stay within it.",
                 DoubleValue(1),
                 MakeDoubleAccessor(&Radio::m_duty),
                 MakeDoubleChecker<double>(0.001, 1))
             .AddAttribute("WakeTime",
-                          "How long packets wait for a radio that sleeps",
+                          "Wake-up time: how long packets are delayed if the radio is asleep.",
                           TimeValue(Time()),
                           MakeTimeAccessor(&Radio::m_wakeTime),
                           MakeTimeChecker(Time(), Hours(1)))
             .AddAttribute("SleepAfter",
-                          "Time without a packet after which the radio sleeps; 0: never",
+                          "Idle time after which the radio goes to sleep. 0: it never sleeps.",
                           TimeValue(Time()),
                           MakeTimeAccessor(&Radio::m_sleepAfter),
                           MakeTimeChecker(Time(), Hours(24)))

@@ -69,7 +69,7 @@ ListenBacklog::GetTypeId()
                           MakeUintegerAccessor(&ListenBacklog::m_size),
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute("AcceptCost",
-                          "CPU time to take a connection from the listen backlog. Default: "
+                          "CPU time to accept a connection from the listen backlog. Default: "
                           "mosquitto 2.0.11 on an AMD EPYC, measured by tools/record_storm.py.",
                           TimeValue(MicroSeconds(23)),
                           MakeTimeAccessor(&ListenBacklog::m_acceptCost),

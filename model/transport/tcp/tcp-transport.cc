@@ -65,15 +65,16 @@ TcpTransport::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<TcpTransport>()
             .AddAttribute("SendBuffer",
-                          "Send buffer of a connection [B], as by setsockopt; at least 4096. 0: it "
-                          "grows with the congestion window up to 4 MB (Linux: tcp_wmem)",
+                          "Send buffer size of a connection [B], as set with setsockopt; at least "
+                          "4096. 0: the buffer grows with the congestion window, up to 4 MB "
+                          "(Linux: tcp_wmem).",
                           UintegerValue(0),
                           MakeUintegerAccessor(&TcpTransport::m_sendBuffer),
                           MakeUintegerChecker<uint32_t>(0, LARGEST_WINDOW))
             .AddAttribute("ReceiveBuffer",
-                          "Receive buffer of a connection [B], as by setsockopt; at least 4096. 0: "
-                          "as large as it needs, up to 6 MB, of which 3 MB are for data (Linux: "
-                          "tcp_rmem, tcp_adv_win_scale)",
+                          "Receive buffer size of a connection [B], as set with setsockopt; at "
+                          "least 4096. 0: the buffer grows as needed, up to 6 MB, of which 3 MB "
+                          "are for data (Linux: tcp_rmem, tcp_adv_win_scale).",
                           UintegerValue(0),
                           MakeUintegerAccessor(&TcpTransport::m_receiveBuffer),
                           MakeUintegerChecker<uint32_t>(0, LARGEST_WINDOW))
@@ -86,33 +87,33 @@ TcpTransport::GetTypeId()
             // Defaults of Linux: include/net/tcp.h and Documentation/networking/ip-sysctl.rst.
             .AddAttribute(
                 "MinRto",
-                "Shortest time after which what is not acknowledged is sent again, beyond "
-                "the round trip (Linux: TCP_RTO_MIN)",
+                "Minimum time by which the retransmission timeout exceeds the round-trip time "
+                "(Linux: TCP_RTO_MIN).",
                 TimeValue(MilliSeconds(200)),
                 MakeTimeAccessor(&TcpTransport::m_minRto),
                 MakeTimeChecker(MilliSeconds(1), Seconds(60)))
             .AddAttribute("DelAckTimeout",
-                          "How long an acknowledgement may wait for data to travel with (Linux: "
-                          "TCP_DELACK_MIN)",
+                          "Delayed ACK timeout: how long an acknowledgement may wait to be sent "
+                          "together with data (Linux: TCP_DELACK_MIN).",
                           TimeValue(MilliSeconds(40)),
                           MakeTimeAccessor(&TcpTransport::m_delAckTimeout),
                           MakeTimeChecker(Time(), MilliSeconds(500))) // RFC 9293, 3.8.6.3
             .AddAttribute("InitialCwnd",
-                          "Congestion window of a new connection, and after a pause [segments] "
-                          "(RFC 6928; Linux: TCP_INIT_CWND)",
+                          "Initial congestion window of a connection, also used after an idle "
+                          "period [segments] (RFC 6928; Linux: TCP_INIT_CWND).",
                           UintegerValue(10),
                           MakeUintegerAccessor(&TcpTransport::m_initialCwnd),
                           MakeUintegerChecker<uint32_t>(1, 1000))
             .AddAttribute("SynRetries",
-                          "How often opening a connection is tried again after 1, 2, 4 … s, beside "
-                          "four times after 1 s (Linux 6.5: tcp_syn_retries, "
-                          "tcp_syn_linear_timeouts)",
+                          "Number of SYN retransmissions with exponential backoff (after 1, 2, 4 … "
+                          "s). Four more are sent at intervals of 1 s (Linux 6.5: tcp_syn_retries, "
+                          "tcp_syn_linear_timeouts).",
                           UintegerValue(6),
                           MakeUintegerAccessor(&TcpTransport::m_synRetries),
                           MakeUintegerChecker<uint32_t>(0, 20))
             .AddAttribute("DataRetries",
-                          "How often data is sent again before its connection is given up (Linux: "
-                          "tcp_retries2)",
+                          "Number of data retransmissions before a connection times out (Linux: "
+                          "tcp_retries2).",
                           UintegerValue(15),
                           MakeUintegerAccessor(&TcpTransport::m_dataRetries),
                           MakeUintegerChecker<uint32_t>(1, 100));

@@ -35,44 +35,46 @@ TlsTransport::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<TlsTransport>()
             .AddAttribute("Version",
-                          "The version this end speaks: 1.3 (RFC 8446) or 1.2 (RFC 5246)",
+                          "TLS version: 1.3 (RFC 8446) or 1.2 (RFC 5246).",
                           StringValue("1.3"),
                           MakeStringAccessor(&TlsTransport::m_version),
                           MakeStringChecker())
             .AddAttribute("CipherSuite",
-                          "Bulk cipher: aes-128-gcm (with SHA-256) or aes-256-gcm (with SHA-384, "
-                          "OpenSSL's first choice); in TLS 1.2 with ECDHE",
+                          "Cipher suite: aes-128-gcm (with SHA-256) or aes-256-gcm (with SHA-384, "
+                          "OpenSSL's first choice). TLS 1.2 uses it with ECDHE.",
                           StringValue("aes-256-gcm"),
                           MakeStringAccessor(&TlsTransport::m_suite),
                           MakeStringChecker())
             .AddAttribute("Group",
-                          "Key exchange that a client prefers: the curve x25519 (as OpenSSL up to "
-                          "3.4) or p-256; the hybrid x25519-ml-kem-768 (X25519MLKEM768, as OpenSSL "
-                          "since 3.5) or p-256-ml-kem-768; or ml-kem-512, ml-kem-768 or "
-                          "ml-kem-1024 alone. A server takes any",
+                          "Key exchange group that clients prefer; servers accept all groups. The "
+                          "elliptic curves are x25519 (as in OpenSSL up to 3.4) and p-256. The "
+                          "hybrids are x25519-ml-kem-768 (X25519MLKEM768, as in OpenSSL since 3.5) "
+                          "and p-256-ml-kem-768. ml-kem-512, ml-kem-768 and ml-kem-1024 use ML-KEM "
+                          "alone.",
                           StringValue("x25519"),
                           MakeStringAccessor(&TlsTransport::m_group),
                           MakeStringChecker())
             .AddAttribute("ClientAuthentication",
-                          "Whether a server asks clients for certificates, and refuses those "
-                          "without",
+                          "Mutual TLS: whether servers request client certificates, and refuse "
+                          "clients that have none.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&TlsTransport::m_clientAuthentication),
                           MakeBooleanChecker())
             .AddAttribute("Resumption",
-                          "Whether a client comes back with the session tickets that servers "
-                          "issue; libmosquitto and Go's TLS never do unless a program says so",
+                          "Whether clients resume TLS sessions with the session tickets that "
+                          "servers issue. libmosquitto and Go's TLS library do so only if the "
+                          "application enables it.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&TlsTransport::m_resumption),
                           MakeBooleanChecker())
             .AddAttribute("TicketLifetime",
-                          "How long a session ticket serves (default: OpenSSL's, two hours)",
+                          "Lifetime of a session ticket. Default: two hours, as in OpenSSL.",
                           TimeValue(Hours(2)),
                           MakeTimeAccessor(&TlsTransport::m_ticketLifetime),
                           MakeTimeChecker(Seconds(1), Hours(7 * 24))) // RFC 8446, section 4.6.1
             .AddAttribute("LastingTicketKey",
-                          "Whether a server's key for session tickets outlasts its crash, as with "
-                          "nginx's ssl_session_ticket_key; mosquitto makes a new one at each start",
+                          "Whether a server's session ticket key survives a crash, as with nginx's "
+                          "ssl_session_ticket_key. mosquitto generates a new key at each start.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&TlsTransport::m_hasLastingTicketKey),
                           MakeBooleanChecker())
