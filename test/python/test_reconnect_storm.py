@@ -139,11 +139,11 @@ def test_the_brokers_work_and_its_storm_are_those_of_mosquitto():
         assert row.simulated - slower == pytest.approx(row.published, rel=storm.LIMIT_PERCENT / 100)
 
 
-def test_every_remedy_runs_and_lasting_sessions_lose_no_reading(tmp_path):
+def test_every_remedy_runs_and_persistent_sessions_lose_no_reading(tmp_path):
     table = storm.try_remedies(tmp_path, 1, {"traffic.publishers.count": 20, "traffic.publishers.interval": "10s",
                                              "traffic.duration": "3min"}).set_index("remedy")
     assert list(table.index) == list(storm.REMEDIES) and "never" not in table.to_numpy()
-    assert table["readings lost"]["lasting sessions"] == "0"
+    assert table["readings lost"]["persistent sessions"] == "0"
     assert int(table["readings lost"]["none"]) == pytest.approx(20 * 31 / 10, abs=5)  # They are back after 31 s.
 
 

@@ -16,12 +16,17 @@ from .errors import DONE, FAILED, NOT_INSTALLED, BadInput, one_line
 
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
-    bench = commands.add_parser("bench", help="what simulating costs, beside a bare ns-3 program")
+    bench = commands.add_parser("bench", help="benchmark the simulator's run time and memory use")
     bench.add_argument("what", nargs="?", default="all",
                        choices=("answer", "verification", "ledger", "scale", "python", "peers", "all"),
-                       help="peers: beside SimGrid too, which it installs; all: all but peers")
-    bench.add_argument("--repetitions", metavar="N", type=to_count, default=3)
-    bench.add_argument("--out", metavar="DIR", type=to_path, default=Path("results/bench"))
+                       help="answer: the overhead of the command run; verification: a key verification round, "
+                       "compared with plain ns-3; ledger: the cost per transaction; scale: large simulations; "
+                       "python: devices in Python, compared with C++; peers: a comparison with SimGrid, which it "
+                       "installs; all (the default): everything except peers")
+    bench.add_argument("--repetitions", metavar="N", type=to_count, default=3,
+                       help="number of runs per measurement (default: 3)")
+    bench.add_argument("--out", metavar="DIR", type=to_path, default=Path("results/bench"),
+                       help="results folder (default: results/bench)")
     bench.set_defaults(command=execute)
 
 

@@ -18,16 +18,16 @@ from .errors import DONE, FAILED, BadInput, one_line
 
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
-    calibrate = commands.add_parser("calibrate", help="measure this machine's OpenSSL or a broker")
+    calibrate = commands.add_parser("calibrate", help="measure this machine's OpenSSL or a broker, and write a profile")
     calibrate.add_argument("-o", "--output", metavar="FILE", type=to_path,
                            help="profile to write (default: profile-<host>.yaml, "
-                           "for a broker <broker>-<host>.yaml)")
+                           "or <broker>-<host>.yaml with --broker)")
     calibrate.add_argument("--broker", choices=("mosquitto",),
-                           help="measure what a broker's work costs instead")
+                           help="measure a broker's processing costs instead of OpenSSL")
     calibrate.add_argument("--openssl", metavar="DIR", type=to_path,
-                           help="measure ML-KEM and ML-DSA too, with the OpenSSL 3.5 or later that is installed there")
+                           help="also measure ML-KEM and ML-DSA, with OpenSSL 3.5 or later installed in DIR")
     calibrate.add_argument("--extend", metavar="FILE", type=to_path,
-                           help="measure only ML-KEM and ML-DSA, and copy all else from this profile")
+                           help="measure only ML-KEM and ML-DSA, and copy all other values from this profile")
     calibrate.set_defaults(command=execute)
 
 

@@ -18,21 +18,21 @@ from .errors import DONE, FAILED, NOT_INSTALLED, BadInput, tell_failures, unwrit
 
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
-    reproduce = commands.add_parser("reproduce", help="run the papers' tables and figures")
+    reproduce = commands.add_parser("reproduce", help="compare the simulator with published and measured results")
     reproduce.add_argument("what", nargs="?", default="all",
                            choices=("mqtt", "fabric", "validation", "tcp", "storm", "fidelity", "all"),
-                           help="mqtt: that paper's tables; fabric: the figures of the IoT service "
-                           "platform's paper; validation: runs of a real Fabric network; tcp: a real "
-                           "machine's TCP over links that lose packets; storm: the reconnect storm of a real "
-                           "mosquitto, and its remedies; fidelity: every scenario in small, by "
-                           "packets and by messages as a whole; all: the default")
+                           help="mqtt: the tables of the key verification paper; fabric: the figures of the IoT "
+                           "service platform paper; validation: measurements of a real Fabric network; tcp: Linux "
+                           "TCP over lossy links; storm: the reconnect storm of a real mosquitto, and its "
+                           "remedies; fidelity: a small version of every scenario, at packet level and at "
+                           "message level; all (the default): all of these")
     reproduce.add_argument("--runs", metavar="DIR", type=to_path,
-                           help="validation: folder of measured runs, with a summary.csv (default: "
-                           "those that come with the project)")
+                           help="for validation: a folder of measured runs, with a summary.csv (default: the "
+                           "bundled measurements)")
     reproduce.add_argument("--jobs", metavar="N", type=to_count,
-                           help="runs at a time (default: one for each core)")
+                           help="number of parallel runs (default: one per core)")
     reproduce.add_argument("--out", metavar="DIR", type=to_path, default=Path("results/reproduce"),
-                           help="where results go (default: results/reproduce)")
+                           help="results folder (default: results/reproduce)")
     reproduce.set_defaults(command=execute)
 
 

@@ -21,23 +21,24 @@ def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     serve = commands.add_parser(
         "serve", help="run a scenario in real time, with ports for real MQTT clients and Fabric SDKs",
-        epilog="Without ports, it opens the usual ones for what the scenario has. Ctrl-C ends the run and writes its "
-        "results. Exit code: 0 done; 1 the run failed; 2 bad usage or bad input.")
+        epilog="Without --mqtt and --fabric, the standard ports of the scenario's services are opened. Ctrl-C ends the "
+        "run and writes its results. Exit code: 0 success; 1 the run failed; 2 bad usage or bad input.")
     add_scenario(serve, has_jobs=False)
     for protocol, server in (("mqtt", "broker"), ("fabric", "peers")):
         serve.add_argument(f"--{protocol}", metavar="PORT", action="extend", default=[],
                            type=lambda text: [_address(one) for one in text.split(",")],
-                           help=f"port or HOST:PORT that leads to the {server}; 0: any that is free; several, with "
-                           f"commas, for the entries of serve.{protocol}")
+                           help=f"PORT or HOST:PORT at which real programs reach the {server}; 0 picks a free port; "
+                           f"a comma-separated list gives one port per entry of serve.{protocol}")
     serve.add_argument("--broker", metavar="HOST:PORT", type=_address,
-                       help="have the simulated clients use this real broker")
+                       help="connect the simulated clients to this real broker")
     serve.add_argument("--speed", metavar="FACTOR", type=_speed, default=1.0,
-                       help="simulated seconds in a real one (default: 1)")
-    serve.add_argument("--duration", metavar="TIME", help="end after this simulated time, as 60s: sets serve.duration")
-    serve.add_argument("--allow-remote", action="store_true", help="take addresses that are not on loopback")
+                       help="simulated seconds per real second (default: 1)")
+    serve.add_argument("--duration", metavar="TIME",
+                       help="end after this simulated time, such as 60s (sets serve.duration)")
+    serve.add_argument("--allow-remote", action="store_true", help="allow non-loopback addresses")
     serve.add_argument("--out", metavar="DIR", type=to_path,
-                       help="where results go (default: results/<name of the scenario>-served, or -served-2 …)")
-    serve.add_argument("--replace", action="store_true", help="let results go that are there, and their recording")
+                       help="results folder (default: results/<scenario name>-served, or -served-2 …)")
+    serve.add_argument("--replace", action="store_true", help="delete existing results, including their recording")
     add_pcap(serve)
     serve.set_defaults(command=execute)
 

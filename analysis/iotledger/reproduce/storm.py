@@ -32,15 +32,15 @@ TICKETS = {"network.tls.resumption": True, "network.tls.lastingTicketKey": True}
 # What each changes in scenarios/broker-restart.yaml, at the first point of its sweep.
 REMEDIES: dict[str, dict[str, Any]] = {
     "none": {},
-    "a random part of 10 s": {"mqtt.reconnectJitter": "10s"},
-    "a random part of 30 s": {"mqtt.reconnectJitter": "30s"},
+    "jitter of 10 s": {"mqtt.reconnectJitter": "10s"},
+    "jitter of 30 s": {"mqtt.reconnectJitter": "30s"},
     "ECDSA instead of RSA": {"network.tls.certificate": "ecdsa-p256"},
     "tickets": {"network.tls.resumption": True},
-    "tickets with a lasting key": TICKETS,
+    "tickets with a persistent key": TICKETS,
     "four bridged brokers": {"mqtt.bridgedBrokers": 4,
                              "faults": [{"type": "crash", "node": "broker*", "at": "100s", "until": "130s"}]},
     "four threads": {"mqtt.threads": 4, "hosts.broker.cores": 4},
-    "lasting sessions": {"mqtt.qos": 1, "mqtt.persistence": True, "mqtt.autosaveInterval": "10s"},
+    "persistent sessions": {"mqtt.qos": 1, "mqtt.persistence": True, "mqtt.autosaveInterval": "10s"},
     "a listen backlog of 4096": {"mqtt.listenBacklog": 4096},
 }
 
