@@ -336,8 +336,10 @@ PYBIND11_MODULE(_core, m)
     m.doc() = "The compiled part of iotledger.";
     Section::SetLibraryBuilder(
         [] { py::module_::import("iotledger._runs.ledger_library").attr("build")(); });
-    py::register_exception<ScenarioError>(m, "ScenarioError", PyExc_ValueError);
-    py::register_exception<RunError>(m, "RunError", PyExc_RuntimeError);
+    py::register_exception<ScenarioError>(m, "ScenarioError", PyExc_ValueError).doc() =
+        "The scenario is invalid. The one-line message says where, and what was expected.";
+    py::register_exception<RunError>(m, "RunError", PyExc_RuntimeError).doc() =
+        "The scenario is valid, but its run failed without a result. The message says why.";
 
     py::class_<SweepAxis>(m, "SweepAxis", "A swept key and its values as YAML texts.")
         .def_readonly("key", &SweepAxis::key)
@@ -346,7 +348,7 @@ PYBIND11_MODULE(_core, m)
     py::class_<Scenario, std::unique_ptr<Scenario, ScenarioDeleter>>(
         m,
         "Scenario",
-        "A checked scenario; iotledger.Scenario wraps it.")
+        "A validated scenario; iotledger.Scenario wraps it.")
         .def_static("load", &Scenario::Load, py::arg("path"), Locked())
         .def_static("load_with",
                     &Scenario::LoadWith,
@@ -395,11 +397,11 @@ PYBIND11_MODULE(_core, m)
                         : std::nullopt;
         },
         py::arg("text"),
-        "A time such as 5ms [s]; None if the text is none.");
+        "A time such as 5ms [s]; None if the text is invalid.");
     m.def("size",
           &quantity::ParseSize,
           py::arg("text"),
-          "A size such as 2KB [B]; None if the text is none.");
+          "A size such as 2KB [B]; None if the text is invalid.");
     m.def("run",
           &Run,
           py::arg("scenario"),
@@ -415,7 +417,7 @@ PYBIND11_MODULE(_core, m)
           "export_blocks: whether to write a ledger's blocks, as Fabric encodes them.");
     m.def("simulated_seconds",
           &SimulatedClock::GetSeconds,
-          "How far a run is that goes on in another thread [s].");
+          "The simulated time of a run in another thread [s].");
     m.def(
         "check_nodes",
         [](const std::vector<std::string>& globs,
@@ -432,8 +434,8 @@ PYBIND11_MODULE(_core, m)
           py::arg("openssl") = "",
           py::arg("extend") = "",
           "Measures this machine into a crypto profile; progress(operation, fraction) is called.");
-    m.def("schema", &DescribeKeys, Locked(), "The keys of scenarios, for documentation.");
-    m.def("faults", &DescribeFaults, Locked(), "The types of faults that the sections have.");
+    m.def("schema", &DescribeKeys, Locked(), "Lists all scenario keys, with defaults and help.");
+    m.def("faults", &DescribeFaults, Locked(), "The fault types of all sections.");
     m.def("tables", &DescribeTables, Locked(), "The result tables, each with its columns of text.");
     m.def("table_columns",
           &DescribeTableColumns,

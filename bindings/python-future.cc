@@ -308,7 +308,7 @@ MakeFutureType()
     static PyGetSetDef properties[]{{"done",
                                      isDone,
                                      nullptr,
-                                     "Whether it has its result, so that `await` returns at once.",
+                                     "True once it has completed, so that `await` does not wait.",
                                      nullptr},
                                     {}};
     static PyType_Slot slots[]{{Py_tp_new, reinterpret_cast<void*>(&NewFuture)},

@@ -692,11 +692,11 @@ BindOwnParts(py::module_& module, py::class_<PythonRun>& run)
                  own.GetStrand().Submit(PythonRun::ToTime(seconds),
                                         PythonRun::GetCurrent().Bind(done));
              }));
-    py::class_<Handle<Executor>>(module, "Processor", "What a provider of services computes on.")
+    py::class_<Handle<Executor>>(module, "Processor", "The CPU of a service provider.")
         .def("compute", WhileOpen(+[](Executor& own, double seconds, Done done) {
                  own.Submit(PythonRun::ToTime(seconds), PythonRun::GetCurrent().Bind(done));
              }));
-    py::class_<ResponseHandle>(module, "Response", "The answer to a request, before it is given.")
+    py::class_<ResponseHandle>(module, "Response", "The pending response to a request.")
         .def("send", [](ResponseHandle& own, int32_t status, const std::string& value) {
             if (const auto respond = std::exchange(own.respond, nullptr); respond && own.isAlive())
             {

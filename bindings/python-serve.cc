@@ -110,9 +110,7 @@ BindServe(py::module_& module, py::class_<PythonRun>& run)
              })
         .def("take", &TakeAnswers)
         .def("flush", [](const PythonPorts& own) { return own.Get().Flush(); });
-    run.def("serve",
-            &ServeRun,
-            "Has the run pause when its warm-up is over, and write its recording.");
+    run.def("serve", &ServeRun, "Makes the run pause after its warm-up, and write a recording.");
 }
 
 } // namespace iotledger

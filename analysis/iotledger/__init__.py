@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""iot-ledger: simulates secured IoT messaging; see `Scenario`, `run`, `sweep` and `find`.
+"""iot-ledger simulates secured IoT messaging and ledgers. Start with `Scenario`, `run`, `sweep` and `find`.
 
     import iotledger as il
 
@@ -9,8 +9,8 @@
     result = il.run(scenario)
     print(result.operations.groupby("operation")["latency_s"].mean())
 
-`Simulation` goes in steps. For parts of your own, see `Node` (devices), `State` (chaincodes), `Verifier` (strategies)
-and `World` (fault schedules).
+`Simulation` runs a scenario in steps. To write a plug-in, see `Node` (device programs), `State` (chaincodes),
+`Verifier` (strategies) and `World` (fault schedules).
 """
 
 from __future__ import annotations

@@ -31,7 +31,7 @@ Runs = Sequence[dict[str, Any]]  # the statistics of one quantity in each run of
 
 
 def compare(a: Result | str | os.PathLike[str], b: Result | str | os.PathLike[str]) -> Comparison:
-    """Puts two results, or their folders, side by side. Ratios are b / a.
+    """Compares two results, given as `Result` objects or folders. Ratios are b / a.
 
         found = il.compare("results/tcp", "results/tls")
         found.print()
@@ -45,19 +45,19 @@ def compare(a: Result | str | os.PathLike[str], b: Result | str | os.PathLike[st
 
 
 class Comparison:
-    """Two results side by side, as `il.compare` returns them.
+    """The comparison of two results, as returned by `il.compare`.
 
-    `table` has a row for each pair of points, quantity and statistic. `a` and `b` are the statistic of each run,
-    averaged over the repetitions. `ratio` is b / a, and 1 if both are zero. `low` and `high` are the ends of its
-    95 % confidence interval. `verdict` says what b is: same, higher, lower, unclear (within chance), untested
-    (there is no interval), or `only A` or `only B` if the other result does not have the quantity. `basis` says
-    what the interval is of: `pairs` of runs, or independent `runs`. A single run has no interval.
+    `table` has one row per pair of points, quantity and statistic. `a` and `b` are the statistic, computed per run
+    and averaged over the repetitions. `ratio` is b / a, or 1 if both are zero. `low` and `high` are the bounds of its
+    95 % confidence interval. `verdict` describes b: same, higher, lower, unclear (the difference is not significant),
+    untested (there is no interval), or `only A` or `only B` if the other result lacks the quantity. `basis` names the
+    test behind the interval: `pairs` for paired runs, or `runs` for independent ones. A single run has no interval.
 
-    `differences` has what the two scenarios say otherwise, by key. `notes` say how points were matched.
+    `differences` lists the keys whose values differ between the scenarios. `notes` explains how points were matched.
     """
 
     def __init__(self, a: Result, b: Result) -> None:
-        """Does what `il.compare` says."""
+        """Compares two results. See `il.compare`."""
         self.a, self.b = a, b
         sides = [pairing.Side(letter, own._runs[1], own.manifest) for letter, own in (("A", a), ("B", b))]
         try:
@@ -87,16 +87,16 @@ class Comparison:
 
     @property
     def name(self) -> str:
-        """`tcp-vs-tls`, of the names of the two folders."""
+        """The name of the comparison, built from the names of the two folders, such as `tcp-vs-tls`."""
         return file_name("-vs-".join(own.folder.resolve().name for own in (self.a, self.b)))
 
     def select(self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()) -> pd.DataFrame:
-        """Some rows of `table`.
+        """Returns the selected rows of `table`.
 
-        `quantity` is a name from the summary (`pubcheck.latency`), the end of names (`latency`), or a list of
-        these. By default these are latencies, throughput, losses, and the shares of success that are not all 1.
-        `statistic` is mean, p50, p95, p99, max, or a list; by default the mean, and of latencies also p95.
-        Raises ValueError for a wrong name, and lists the right ones.
+        `quantity` is a name from the summary (`pubcheck.latency`), a suffix of such names (`latency`), or a list of
+        these. The default is latencies, throughput, losses, and success rates that are not 100 % everywhere.
+        `statistic` is mean, p50, p95, p99, max, or a list. The default is the mean, and for latencies also p95.
+        An unknown name raises a ValueError that lists the valid names.
         """
         table = self.table
         names, statistics = ([own] if isinstance(own, str) else list(own) for own in (quantity, statistic))
@@ -120,14 +120,14 @@ class Comparison:
         return rows[(rows["statistic"] == "mean") | (rows["statistic"] == "p95") & _ends_with(rows, ["latency"])]
 
     def print(self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()) -> None:
-        """Prints how the scenarios differ, and the rows that `select` gives."""
+        """Prints the differences between the scenarios, and the rows that `select` returns."""
         rows = self.select(quantity, statistic)
         print(f"A: {self.a.folder}\nB: {self.b.folder}")
         comparison_text.print_differences(self.differences, self.notes)
         comparison_text.print_rows(rows, self._keys)
 
     def plot(self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()) -> Figure:
-        """Draws the ratios that `select` gives, with their intervals. Returns a matplotlib Figure."""
+        """Plots the ratios that `select` returns, with their confidence intervals. Returns a matplotlib Figure."""
         from . import comparison_plot
 
         return comparison_plot.draw(self.select(quantity, statistic), self._keys,

@@ -39,29 +39,29 @@ LONG_LEAP, SLOW_TRIAL = 30, 5.0  # times the greatest load so far, and expected 
 
 @dataclass(frozen=True)
 class Limit:
-    """What `find` has found. `print(limit)` says it in words."""
+    """The capacity limit that `find` returns. `print(limit)` describes it and its cause."""
 
     key: str
-    """Its whole name."""
+    """The full name of the searched key."""
     value: float | None
-    """The last value with which the condition held, in seconds, bytes or bit/s. None if it held with none."""
+    """The last value that met the condition, in seconds, bytes or bit/s. None if no value met it."""
     beyond: float | None
-    """The nearest value with which it failed. None if it failed with none."""
+    """The nearest value that failed. None if no value failed."""
     kind: str
-    """What limits: core, link, disk, queue, time-out, failure, clients or latency. Empty if nothing has."""
+    """The kind of bottleneck: core, link, disk, queue, time-out, failure, clients or latency. Empty without a limit."""
     cause: str
-    """The same in words."""
+    """A description of the bottleneck."""
     raised: float | None
-    """About where the limit would be if what limits could take twice as much. None if that cannot be told,
-    or if it is the key itself."""
+    """The estimated limit if the bottleneck had twice its capacity. None if it cannot be estimated, or if the
+    bottleneck is the searched key itself."""
     tries: pandas.DataFrame = field(repr=False)
     """The rows of limit.csv: one for each value that was tried."""
     result: Result | None = field(repr=False)
-    """Tables and report of the run with `value`."""
+    """The results of the run with `value`, including its report."""
     text: str = field(repr=False)
-    """What the command prints."""
+    """The output of the command `find`."""
     confirmed: bool = False
-    """Whether the condition held with `value` in a run of the scenario as written. If not, `text` says what was run."""
+    """Whether the unmodified scenario met the condition with `value`. If not, `text` says what was run."""
 
     def __str__(self) -> str:
         return self.text
@@ -311,33 +311,34 @@ def find(scenario: ScenarioLike, key: str, condition: str, *, start: float | str
          least: bool | None = None, tries: int = MOST_TRIES, as_written: bool = False, jobs: int | None = None,
          out: str | os.PathLike[str] | None = None, devices: Mapping[str, Any] | None = None,
          progress: bool = False) -> Limit:
-    """Searches the greatest value of a key with which a condition holds, to within 5 %, and names what limits it.
+    """Searches for the maximum value of a key that meets a condition, to within 5 %, and names the bottleneck.
 
         limit = il.find("scenarios/telemetry.yaml", "traffic.publishers.count", "p95 latency < 1s")
         print(limit.value, limit.cause)
 
-    A value also fails if a queue still grows at the end of its run. Quick trials enclose the limit, and a run of the
-    scenario as written confirms it. Where that would take too long, `confirmed` is False.
+    A value also fails if a queue is still growing at the end of its run. Short trials narrow down the limit, and a run
+    of the unmodified scenario confirms it. If that run would take too long, `confirmed` is False.
 
     Args:
-        scenario: A `Scenario`, a file, or a dict that says what a file would. Its sweep is left out.
-        key: A key that holds a number, or enough of its name. In a list, name the entry: `workload.rounds[create].tps`.
-        condition: Clauses that `and` joins, on latency, loss, success, throughput, cpu, link, disk, memory, or any
+        scenario: A `Scenario`, a file, or a dict with the structure of a scenario file. Its sweep is ignored.
+        key: A key with a numeric value, or an unambiguous part of its name. In a list, select the entry:
+            `workload.rounds[create].tps`.
+        condition: Clauses joined by `and`, on latency, loss, success, throughput, cpu, link, disk, memory, or any
             quantity of the summary: `p99 latency < 250ms and broker cpu < 70%`.
-        start: The first value to try. By default, that of the scenario.
-        least: Whether to search the least value instead. By default it does so for keys of which more helps, such as
-            a link's rate, a machine's cores or a publisher's interval.
-        tries: Values to try at most; as many again if a check refutes the limit.
-        as_written: Whether to change nothing but the key. Otherwise trials are at message level where that is
-            right, and last as long as the condition needs.
-        jobs: Processes at a time. By default, one for each core; the search uses two at most.
-        out: Folder for limit.csv and the tries. A repeated call keeps the runs that are there.
+        start: The first value to try. Default: the scenario's value.
+        least: Whether to search for the minimum instead. This is the default for keys where a higher value helps, such
+            as a link's rate, a host's cores or a publisher's interval.
+        tries: Maximum number of values to try. If a confirmation run contradicts its trial, as many more are allowed.
+        as_written: Whether to change nothing but the key. Otherwise trials run at message level where that is
+            accurate, and only as long as the condition requires.
+        jobs: Number of parallel processes. Default: one per core; the search uses at most two.
+        out: Folder for limit.csv and the trials. A repeated call reuses the finished runs in it.
         devices: As in `run`.
-        progress: Whether to print a line before and after each trial, and show how far it is.
+        progress: Whether to print a line before and after each trial, and show its progress.
 
     Raises:
         ValueError: The key or the condition does not fit the scenario.
-        SweepError: A run has failed.
+        SweepError: A run failed.
     """
     search = Search(Scenario.of(scenario, devices), key, condition, start, least, None if as_written else ())
     temporary = tempfile.TemporaryDirectory(prefix="iot-ledger-") if out is None else None

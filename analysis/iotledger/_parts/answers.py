@@ -15,12 +15,12 @@ VERDICTS = ("ok", "mismatch", "timeout", "undeliverable")  # by those of Verific
 
 
 class Ack(NamedTuple):
-    """What became of a published message."""
+    """The outcome of `Node.publish`. It is truthy if the outcome is ok."""
 
     outcome: str
-    """ok (the broker has acknowledged it; at QoS 0, the connection has taken it), refused, lost or timeout."""
+    """ok (the broker acknowledged the message; at QoS 0, the connection accepted it), refused, lost or timeout."""
     latency: float
-    """From the call of `publish` until the outcome was known [s]."""
+    """Time from the call of `publish` until the outcome was known [s]."""
 
     @property
     def ok(self) -> bool:
@@ -35,38 +35,38 @@ class Message(NamedTuple):
     """A message that a device has received."""
 
     topic: str
-    """Empty for data that another node has sent by `send`."""
+    """The MQTT topic. Empty for data that another node sent with `send`."""
     payload: bytes
     time: float
-    """When the device had read it [s], which may be before the program takes it."""
+    """When the device received the message [s], which may be before `receive` returns it."""
     qos: int = 0
     retain: bool = False
     sender: str = ""
-    """Name of the node that has sent it by `send`. MQTT does not tell who has published."""
+    """Name of the node that sent the data with `send`. Empty for MQTT messages, which do not name their publisher."""
 
     @property
     def text(self) -> str:
-        """The payload as text, without the zeros that `size` has added."""
+        """The payload as a string, without the zero padding that `size` added."""
         return to_text(self.payload.rstrip(b"\0"))
 
     def json(self) -> Any:
-        """What the payload says in JSON: a number, a list or a dict."""
+        """Parses the payload as JSON, and returns the value, such as a number, a list or a dict."""
         return json.loads(self.text)
 
 
 class Verdict(NamedTuple):
-    """How the verification of a key has ended, or what its witnesses have answered."""
+    """The outcome of a key verification, or the answers of its witnesses. It is truthy if the outcome is ok."""
 
     outcome: str
-    """ok, mismatch, timeout (an answer is missing) or undeliverable (the device holds no such key)."""
+    """ok, mismatch, timeout (an answer is missing) or undeliverable (the device has no such key)."""
     replies: int = 0
-    """How many answers came."""
+    """Number of answers received."""
     errors: tuple[str, ...] = ()
-    """The witnesses that hold another key."""
+    """The witnesses that have a different key."""
     missing: tuple[str, ...] = ()
-    """The witnesses that have not answered."""
+    """The witnesses that did not answer."""
     finding: str = ""
-    """What the strategy says is wrong."""
+    """The strategy's description of the problem."""
 
     @property
     def ok(self) -> bool:
@@ -84,37 +84,37 @@ def make_verdict(outcome: int, replies: int, errors: list[int], missing: list[in
 
 
 class Transaction(NamedTuple):
-    """What became of a call of the chaincode."""
+    """The outcome of `Node.submit` or `Node.evaluate`. It is truthy if `ok` is true."""
 
     ok: bool
     """Whether it was committed as valid, or evaluated without an error."""
     code: str
     """As in transactions.csv: VALID, OK, MVCC_READ_CONFLICT, or the gRPC status that ended it."""
     value: str
-    """What the chaincode has returned."""
+    """The chaincode's return value."""
     error: str
-    """What the gateway says went wrong, with the text of the chaincode's `Refused`."""
+    """The gateway's error message, including the message of the chaincode's `Refused`."""
     id: str
     block: int
-    """Number of the block that has it; 0: none has."""
+    """Number of the block that contains the transaction, or 0 if there is none."""
     latency: float
-    """From the call until its end [s]."""
+    """Time from the call until the transaction ended [s]."""
 
     def __bool__(self) -> bool:
         return self.ok
 
 
 class Reply(NamedTuple):
-    """What became of a request for a service of the platform."""
+    """The outcome of a service request made with `Node.call`. It is truthy if the outcome is ok."""
 
     outcome: str
     """As in requests.csv: ok, refused, unavailable, timeout or failed."""
     code: str
-    """The provider's status, or what Fabric says of a transaction that failed."""
+    """The provider's status, or Fabric's code for a failed transaction."""
     value: str
-    """What the provider has returned."""
+    """The provider's return value."""
     latency: float
-    """From the call until its end [s]."""
+    """Time from the call until the request ended [s]."""
 
     @property
     def ok(self) -> bool:
@@ -126,10 +126,10 @@ class Reply(NamedTuple):
 
 
 class Refused(Exception):
-    """Raise it in a chaincode, or in the handler of a service, to answer with an error. The run goes on."""
+    """Raise this in a chaincode or a service handler to return an error response. The run continues."""
 
     def __init__(self, message: str = "refused", status: int = 1):
-        """`status` is the code that a service answers with, from 1; a chaincode's is always 500."""
+        """`status` is the status code of a service's response, from 1. A chaincode always responds with 500."""
         super().__init__(message)
         if not 0 < abs(status) < 2**31:
             raise ValueError(f"status: expected a code of 32 bits other than 0, got {status}")

@@ -18,7 +18,7 @@ SEPARATOR = "\0"  # begins a composite key, and ends each of its parts
 
 
 class State:
-    """The world state during one call of a chaincode: texts by key, much like a dict.
+    """The world state during one chaincode invocation. It maps keys to strings, much like a dict.
 
         class Meters:
             def report(self, state: il.State, meter: str, reading: str) -> None:
@@ -26,12 +26,12 @@ class State:
                     raise il.Refused("a meter never falls")
                 state[meter] = reading
 
-    Each access goes into the transaction's read or write set. As in Fabric, a read returns what is committed, and
-    never what this call has written.
+    Each access is added to the transaction's read or write set. As in Fabric, a read returns the committed value, so
+    an invocation does not see its own writes.
     """
 
     def __init__(self, stub: _core.Stub):
-        """The simulation makes it; a chaincode does not."""
+        """Only the simulation creates a State."""
         self._stub = stub
 
     @overload
@@ -41,7 +41,7 @@ class State:
     def get(self, key: str, default: T) -> str | T: ...
 
     def get(self, key: str, default: Any = None) -> Any:
-        """The value of a key, or `default` if the state has none."""
+        """Returns the value of a key, or `default` if the key does not exist."""
         value = self._stub.get(_key(key))
         return default if value is None else to_text(value)
 
@@ -55,7 +55,7 @@ class State:
         return self.get(key) is not None
 
     def __setitem__(self, key: str, value: Any) -> None:
-        """Writes bytes, a text, a number, or what JSON can say. It reads back as a text."""
+        """Writes bytes, a string, a number or any JSON-serializable value. Reads return it as a string."""
         self._stub.put(_key(key), to_bytes(value))
 
     def __delitem__(self, key: str) -> None:
@@ -64,20 +64,20 @@ class State:
     __iter__ = None  # else Python would ask for the keys 0, 1, 2 …
 
     def range(self, start: str = "", end: str = "") -> list[tuple[str, str]]:
-        """Keys and values from `start` up to `end`, without `end`; by default all but the composite keys.
+        """Returns the keys and values from `start` up to but excluding `end`; by default, all except composite keys.
 
-        The transaction is invalid if another one changes this range before it is committed.
+        The transaction is invalid if another transaction changes this range before it is committed.
         """
         return [(to_text(key), to_text(value)) for key, value in self._stub.range(_key(start), _key(end))]
 
     def items(self, prefix: str = "") -> list[tuple[str, str]]:
-        """The keys that begin with `prefix`, and their values. A `composite_key` is a prefix, too:
+        """Returns the keys that start with `prefix`, and their values. A `composite_key` also works as a prefix:
 
             state[state.composite_key("colour", "red", name)] = "1"
             names = [state.split_key(key)[-1] for key, _ in state.items(state.composite_key("colour", "red"))]
 
-        That is Fabric's GetStateByPartialCompositeKey. If the prefix ends within an attribute, the transaction reads
-        all keys that have the attributes before it.
+        This is Fabric's GetStateByPartialCompositeKey. If the prefix ends in the middle of an attribute, the
+        transaction reads all keys that match the preceding attributes.
         """
         parts = _key(prefix).split(SEPARATOR)
         if parts[0] or len(parts) < 3:
@@ -86,31 +86,31 @@ class State:
         return [(key, value) for key, value in found if key.startswith(prefix)]
 
     def composite_key(self, object_type: str, *attributes: str | int) -> str:
-        """The key of a type and its attributes, as Fabric's CreateCompositeKey makes it.
+        """Creates a composite key from a type and its attributes, like Fabric's CreateCompositeKey.
 
-        The call is refused if a part has the character U+0000 or U+10FFFF.
+        The invocation is refused if the type or an attribute contains the character U+0000 or U+10FFFF.
         """
         return self._stub.composite_key(_key(object_type), [_key(attribute) for attribute in attributes])
 
     @staticmethod
     def split_key(key: str) -> list[str]:
-        """The type and the attributes of a `composite_key`. The call is refused if it is another key."""
+        """Returns the type and the attributes of a `composite_key`. For any other key, the invocation is refused."""
         first, *parts = key.split(SEPARATOR)
         if first or len(parts) < 2 or parts[-1]:
             raise Refused(f"not a composite key: {key!r}")
         return parts[:-1]
 
     def history(self, key: str) -> list[str | None]:
-        """All values that a key has had, the latest first; None where it was deleted."""
+        """Returns all values that a key has had, newest first. A deletion appears as None."""
         return [None if value is None else to_text(value) for value in self._stub.history(_key(key))]
 
     def set_event(self, name: str, payload: Any = b"") -> None:
-        """Gives the transaction its one event."""
+        """Sets the transaction's chaincode event. A transaction has at most one event."""
         self._stub.set_event(name, to_bytes(payload))
 
     @property
     def transaction(self) -> str:
-        """The transaction's id."""
+        """The transaction ID."""
         return self._stub.proposal()[0]
 
     @property
@@ -120,12 +120,12 @@ class State:
 
     @property
     def timestamp(self) -> float:
-        """When the client made the proposal, since 1970 [s]. All peers see the same."""
+        """When the client created the proposal, as Unix time [s]. It is the same at all peers."""
         return self._stub.proposal()[2]
 
     @property
     def creator(self) -> bytes:
-        """Who calls: Fabric's SerializedIdentity, with the id of the MSP and the certificate."""
+        """The caller's identity: Fabric's SerializedIdentity, which contains the MSP ID and the certificate."""
         return self._stub.proposal()[3]
 
 

@@ -15,16 +15,16 @@ from .tasks import Stage
 
 
 class Trace(SimpleNamespace):
-    """What a trace source reports: the values that `trace_sources` names for it, besides these."""
+    """One event of a trace source. It has `time`, `node`, and the fields that `trace_sources` lists for the source."""
 
     time: float
     """Simulated time [s]."""
     node: str
-    """Where it has happened."""
+    """Name of the node at which the event happened."""
 
 
 def trace_sources() -> dict[str, list[str]]:
-    """The trace sources that `Simulation.on` takes, each with the names of the values that it reports."""
+    """Returns the trace sources that `Simulation.on` accepts, each with the names of its fields."""
     return {name: fields.split() for name, fields in _core.trace_sources()}
 
 

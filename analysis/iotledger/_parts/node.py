@@ -25,7 +25,7 @@ class _Receiving(Future[Message | None]):
 
 
 class Node(Participant):
-    """A device. Its program is an `async def` that gets the node, and after it the scenario's parameters:
+    """A programmed device. Its program is an `async def` that receives the node and the scenario's parameters:
 
         async def meter(node: il.Node, period: str = "10s") -> None:
             while True:
@@ -33,17 +33,17 @@ class Node(Participant):
                 ack = await node.publish(f"meter/{node.number}", 42, qos=1)
                 node.record(wait_s=ack.latency)
 
-    What a method returns has begun already: a program that does not need the result need not await it. When the
-    node crashes, `Crashed` is raised in its tasks. After a restart the program begins again.
+    An operation starts as soon as you call its method, so you only have to await it if you need the result. When the
+    node crashes, `Crashed` is raised in its tasks. After a restart, the program runs from the beginning.
     """
 
     restarts: int
-    """How often the program has begun again."""
+    """Number of times that the program has restarted."""
     disk: dict[str, Any]
-    """What a program puts here outlasts a crash."""
+    """Persistent storage: the contents of this dict survive a crash."""
 
     def __init__(self, stage: Stage, name: str, number: int, device: _core.Device, qos: int):
-        """The simulation makes nodes; a program does not."""
+        """Only the simulation creates nodes."""
         super().__init__(stage, "device", name, number, device)
         self.restarts = 0
         self.disk = {}
@@ -57,17 +57,17 @@ class Node(Participant):
 
     @property
     def is_connected(self) -> bool:
-        """Whether the device has a connection to its broker, as far as it knows."""
+        """Whether the device is connected to its broker. It stays true until the device detects a lost connection."""
         return self._device.is_connected()
 
     def publish(self, topic: str, payload: Any = b"", qos: int | None = None, *, size: Size = 0,
                 retain: bool = False, timeout: Duration | None = None) -> Future[Ack]:
         """Publishes a message: `ack = await node.publish("plant/oven", 200, qos=1)`.
 
-        `payload` is bytes, a text, a number, or what JSON can say. Zeros fill it up to `size`. They take no memory
-        on their way, and the programs that receive the message share one copy of it.
-        `qos` is the scenario's `mqtt.qos` by default. Without a connection, a message of QoS 0 is lost, and another
-        waits for the next one. After `timeout` the program has its answer, but the message stays under way.
+        `payload` is bytes, a string, a number or any JSON-serializable value. It is padded with zeros up to `size`.
+        The padding uses no memory in transit, and the programs that receive the message share one copy of it.
+        `qos` defaults to the scenario's `mqtt.qos`. While the device is disconnected, QoS 0 messages are lost, and
+        others are queued until it reconnects. `timeout` limits the wait for the result; the message stays in flight.
         """
         if qos is None:
             qos = self._qos
@@ -84,9 +84,9 @@ class Node(Participant):
         return future
 
     def subscribe(self, topic: str, qos: int | None = None) -> Future[bool]:
-        """Subscribes to a topic or a filter such as `plant/#`. The result is whether the broker has granted it.
+        """Subscribes to a topic or a filter such as `plant/#`. The result is True if the broker granted it.
 
-        The device subscribes again by itself after a lost connection.
+        The device resubscribes automatically after each reconnect.
         """
         if qos not in (None, 0, 1, 2):
             raise ValueError(f"expected qos 0, 1 or 2, got {qos!r}")
@@ -96,13 +96,14 @@ class Node(Participant):
         return future
 
     def unsubscribe(self, topic: str) -> None:
-        """Ends the subscription of this topic or filter."""
+        """Unsubscribes from a topic or filter."""
         self._device.unsubscribe(_text(topic, "topic"))
 
     def receive(self, timeout: Duration | None = None, *, topic: str | None = None) -> Future[Message | None]:
-        """The next message, or None after `timeout`: `message = await node.receive("5s")`.
+        """Waits for the next message, or returns None after `timeout`: `message = await node.receive("5s")`.
 
-        Messages wait in their order until a task takes them. With `topic`, a name or a filter, it takes only those.
+        Messages are queued in order until a task receives them. With `topic`, a topic name or filter, only matching
+        messages are returned.
         """
         future = _Receiving()
         future.filter = None if topic is None else _text(topic, "topic")
@@ -122,7 +123,7 @@ class Node(Participant):
         return future
 
     def connected(self) -> Future[None]:
-        """Waits until the device has a connection to its broker; not at all if it has one."""
+        """Waits until the device is connected to its broker. Completes immediately if it is already connected."""
         future = self._connection or Future()
         self._count_instant(self.is_connected)
         if self.is_connected:
@@ -132,39 +133,39 @@ class Node(Participant):
         return future
 
     def lost(self) -> Future[str]:
-        """Waits until the device next loses its connection to the broker. The result says why."""
+        """Waits until the device next loses its connection to the broker. The result is the reason."""
         self._count_instant()
         self._loss = self._loss or Future()
         return self._loss
 
     def verify(self, owner: str) -> Future[Verdict]:
-        """Verifies a public key by the strategy of `keyVerification`: `if await node.verify("device3"): ...`.
+        """Verifies a public key with the `keyVerification` strategy: `if await node.verify("device3"): ...`.
 
-        `owner` is a device of that section, one of `devices`, or a topic of SSCP. A device verifies one key at a
-        time, and only once all keys are in place.
+        `owner` is a device of that section, a programmed device, or an SSCP topic. A device verifies one key at a
+        time, and starts only once all keys have been distributed.
         """
         return self._verify(owner, None, 0)
 
     def send(self, owner: str, payload: Any = b"", *, size: Size = 0) -> Future[Verdict]:
-        """Verifies a key as `verify` does, and if it is right sends `payload` encrypted with it.
+        """Verifies a key like `verify`. If verification succeeds, encrypts `payload` with that key and sends it.
 
-        A program on the other device gets the payload by `receive`.
+        The recipient's program gets the payload from `receive`.
         """
         return self._verify(owner, to_bytes(payload), size_of(size))
 
     def submit(self, function: str, *arguments: Any) -> Future[Transaction]:
-        """Has a call of the chaincode endorsed, ordered and committed: `await node.submit("report", node.name, 7)`.
+        """Submits a transaction to be endorsed, ordered and committed: `await node.submit("report", node.name, 7)`.
 
-        The chaincode gets each argument as a text.
+        The chaincode receives each argument as a string.
         """
         return self._invoke(function, arguments, False)
 
     def evaluate(self, function: str, *arguments: Any) -> Future[Transaction]:
-        """Has one peer run a function of the chaincode. Nothing is written."""
+        """Evaluates a chaincode function on one peer, as a query. Nothing is written to the ledger."""
         return self._invoke(function, arguments, True)
 
     def call(self, service: str, *arguments: Any, method: str = "PUT") -> Future[Reply]:
-        """Asks a service of the platform: `reply = await node.call("light", "on")`. Each argument becomes a text."""
+        """Requests a platform service: `reply = await node.call("light", "on")`. Arguments are sent as strings."""
         future: Future[Reply] = Future()
         self._count_instant()
         self._device.call(_text(service, "service"), _text(method, "method"),
@@ -173,9 +174,9 @@ class Node(Participant):
         return future
 
     def record(self, /, **cells: Any) -> None:
-        """Adds a row to devices.csv, which summary and report show: `node.record(reading=7, wait_s=0.2)`.
+        """Adds a row to devices.csv, for the summary and the report: `node.record(reading=7, wait_s=0.2)`.
 
-        The time and the node are added. A name that ends in `_s` or `_bytes` has that unit.
+        The row also gets the time and the node. The suffix `_s` or `_bytes` of a name sets its unit.
         """
         self._count_instant()
         self._device.record([(name, to_cell(value)) for name, value in cells.items()])

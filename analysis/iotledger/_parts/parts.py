@@ -25,7 +25,7 @@ LONGEST = 1e9  # [s] the simulator takes no longer times
 
 
 class Request(NamedTuple):
-    """What the handler of a service is asked."""
+    """A request, as a service handler receives it."""
 
     service: str
     method: str
@@ -33,18 +33,18 @@ class Request(NamedTuple):
 
 
 class Load(NamedTuple):
-    """What a rate controller knows of its worker's round. Each worker has a controller of its own."""
+    """The state of a worker's round, as its rate controller receives it. Each worker has its own controller."""
 
     elapsed: float
-    """Since the round began [s]."""
+    """Time since the start of the round [s]."""
     submitted: int
     unfinished: int
     succeeded: int
     failed: int
     mean_latency: float
-    """Of the transactions that have ended [s]; 0 before the first."""
+    """Mean latency of the finished transactions [s], or 0 if none has finished."""
     workers: int
-    """How many share the round."""
+    """Number of workers in the round."""
 
 
 class Kind(NamedTuple):

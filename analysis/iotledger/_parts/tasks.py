@@ -26,14 +26,14 @@ _cached_seconds = lru_cache(maxsize=1024, typed=True)(seconds)  # a hit runs no 
 
 
 class Crashed(BaseException):
-    """Raised in a program where it awaits, when its node crashes.
+    """Raised at the current `await` of each task when its node crashes.
 
-    The program may catch it to log or to record. It cannot await any more.
+    A program can catch it to log or record, but cannot await anything afterward.
     """
 
 
 class Future(_core.Future, Generic[T]):
-    """Something that has begun in the simulation. `await` it for its result, now, later, or never."""
+    """An operation that has started in the simulation. You can `await` its result now, later, or never."""
 
     __slots__ = ()
 
@@ -43,7 +43,7 @@ class Future(_core.Future, Generic[T]):
         def __await__(self) -> Generator[Any, None, T]: ...
 
     def __bool__(self) -> bool:
-        """Always true, which is never the answer that `if node.receive():` asks for."""
+        """Always True. Testing a call without `await`, as in `if node.receive():`, raises TypeError."""
         if not isinstance(self, Task):
             mistakes.check_truth_test(sys._getframe(1), (Participant, *Participant.__subclasses__()))
         return True
@@ -53,18 +53,18 @@ class Future(_core.Future, Generic[T]):
 
 
 class Task(Future[T]):
-    """A coroutine that runs beside the others of its node. `await` it for what it returns."""
+    """A coroutine that runs concurrently with the other tasks of its node. `await` it for its return value."""
 
     __slots__ = ("_owner",)
 
     def __init__(self, owner: Participant, coroutine: Coroutine[Any, Any, T]):
-        """`spawn` makes tasks; a program does not."""
+        """Use `spawn` to create a task."""
         self._owner = owner
         self._coroutine = coroutine
         owner._tasks[self] = None
 
     def cancel(self) -> None:
-        """Ends the task where it awaits; its `finally` blocks run. Who awaits it gets None."""
+        """Stops the task at its current `await`; its `finally` blocks run. Awaiting a cancelled task returns None."""
         self._interrupt(GeneratorExit())
 
     def _settle(self, how: str, value: Any) -> None:
@@ -137,15 +137,15 @@ class Stage:
 
 
 class Participant:
-    """What a part of your own runs on. It gets this as its parameter `node`, if it has one of that name."""
+    """The node that a plug-in runs on. A plug-in receives it if it declares a parameter named `node`."""
 
     name: str
-    """Of the node, as scenarios and results have it: meter7."""
+    """The node's name in the scenario and the results, such as meter7."""
     number: int
     """The number in its name, from 1."""
 
     def __init__(self, stage: Stage, kind: str, name: str, number: int, processor: Processor | None = None):
-        """The simulation makes participants; a program does not."""
+        """Only the simulation creates participants."""
         self.name = name
         self.number = number
         self._stage = stage
@@ -159,27 +159,28 @@ class Participant:
 
     @property
     def now(self) -> float:
-        """Simulated time since the run began [s], as the results have it."""
+        """Simulated time since the start of the run [s], as in the result tables."""
         return self._run.now()
 
     @cached_property
     def random(self) -> numpy.random.Generator:
-        """Its own random numbers, a Generator of numpy. They follow from the seed, the run's number and its name."""
+        """The node's own NumPy Generator. It is seeded from the scenario's seed, the run number and the node's name."""
         import numpy
 
         return numpy.random.default_rng([*self._stage.seeds, *f"{self._kind}:{self.name}".encode()])
 
     def sleep(self, duration: Duration) -> Future[None]:
-        """Lets simulated time pass: `await node.sleep("10s")`. A number means seconds."""
+        """Waits in simulated time: `await node.sleep("10s")`. A number means seconds."""
         future: Future[None] = Future()
         if self._sleep(duration, self, future):
             self._count_instant(_cached_seconds(duration) < 1e-9)
         return future
 
     def compute(self, work: Duration) -> Future[None]:
-        """Keeps a core of the node's machine busy: `await node.compute("20ms")`.
+        """Occupies one core of the node's host: `await node.compute("20ms")`.
 
-        `work` is the time on a core of speed 1. It takes longer on a slow or busy machine, and counts in resources.csv.
+        `work` is the CPU time on a core of speed 1. It takes longer on a slow or busy host, and is counted in
+        resources.csv.
         """
         if self._processor is None:
             raise RuntimeError(f"a {self._kind} has no machine to compute on")
@@ -190,7 +191,7 @@ class Participant:
         return future
 
     def spawn(self, coroutine: Coroutine[Any, Any, T]) -> Task[T]:
-        """Runs a coroutine beside the caller: `node.spawn(listen(node))`. It ends at the latest with its node."""
+        """Starts a concurrent task: `node.spawn(listen(node))`. The task is stopped if its node crashes or stops."""
         task = self._add(coroutine)
         if self._is_stopping:
             task.cancel()

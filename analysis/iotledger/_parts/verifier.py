@@ -15,18 +15,19 @@ from .values import to_line
 
 
 class Verifier(Participant):
-    """The device that a strategy verifies keys for. The strategy gets it as its parameter `node`:
+    """The device on which a key verification strategy runs. The strategy receives it as its parameter `node`:
 
         class Majority:
             async def verify(self, owner: str, key: bytes, node: il.Verifier) -> bool:
                 answers = await node.ask(5)
                 return len(answers.errors) < answers.replies / 2
 
-    `verify` returns True for a key that may be used, False or a text that says what is wrong, or the result of `ask`.
+    `verify` returns True to accept the key, and False or a description of the problem to reject it. It can also return
+    the result of `ask`.
     """
 
     def __init__(self, stage: Stage, name: str, number: int, device: _core.Verifier):
-        """The simulation makes it; a strategy does not."""
+        """Only the simulation creates a Verifier."""
         super().__init__(stage, "strategy", name, number, device)
         self._device = device
         self._asking: Future[Verdict] | None = None
@@ -34,14 +35,14 @@ class Verifier(Participant):
 
     @property
     def others(self) -> list[str]:
-        """The names of the other devices whose keys this one holds."""
+        """The names of the other devices whose keys this device has."""
         return [f"device{number}" for number in self._device.others()]
 
     def ask(self, witnesses: int | Iterable[str] | None = None) -> Future[Verdict]:
-        """Asks devices whether they hold the same key, and waits for their answers or `verificationTimeout`.
+        """Asks other devices whether they have the same key, and waits for their answers or `verificationTimeout`.
 
-        `witnesses` are some of `others`, or how many of them to draw at random. Each gets a message of its own, as
-        with the strategy quorum. Without it, one message asks all, as with broadcast.
+        `witnesses` is a list of names from `others`, or the number of witnesses to choose at random. Each gets its own
+        message, as with the strategy quorum. Without `witnesses`, one message asks all devices, as with broadcast.
         """
         if self._asking and not self._asking.done:
             raise RuntimeError("expected one question at a time: await the last one first")

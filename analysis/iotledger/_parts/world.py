@@ -15,16 +15,17 @@ from .values import Duration, seconds
 
 
 class Controls:
-    """What can be seen and changed from outside of the nodes.
+    """Inspects a running simulation and injects faults into it.
 
-    A fault begins at once, and does what the same entry of `faults` does. `nodes` is a name or a glob, such as meter*.
+    A fault starts immediately, and has the same effect as an entry of `faults`. `nodes` is a name or a glob, such as
+    meter*.
     """
 
     devices: Mapping[str, Node]
-    """The devices that run programs in Python, by name."""
+    """The devices that run Python programs, by name."""
 
     def __init__(self, run: _core.Run, scenario: _core.Scenario, devices: Mapping[str, Node]):
-        """The simulation makes it."""
+        """Only the simulation creates this object."""
         self.devices = devices
         self._run = run
         self._scenario = scenario
@@ -35,15 +36,15 @@ class Controls:
         return self._scenario.nodes
 
     def crash(self, nodes: str, duration: Duration | None = None) -> None:
-        """Has nodes crash. They restart after `duration`; without it, they stay down."""
+        """Crashes nodes. They restart after `duration`; without it, they stay down."""
         self._add_fault("crash", nodes, duration)
 
     def restart(self, nodes: str) -> None:
-        """Starts crashed nodes again. A node that runs crashes first."""
+        """Restarts crashed nodes. A running node crashes first."""
         self._add_fault("restart", nodes, None)
 
     def link_down(self, nodes: str, duration: Duration | None = None) -> None:
-        """Has the links of nodes carry nothing, for `duration` or for good."""
+        """Takes down the links of nodes. They come back up after `duration`; without it, they stay down."""
         self._add_fault("link-down", nodes, duration)
 
     def _add_fault(self, kind: str, nodes: str, duration: Duration | None) -> None:
@@ -57,18 +58,18 @@ class Controls:
 
 
 class World(Participant, Controls):
-    """What a fault schedule gets:
+    """The simulation as a fault schedule receives it:
 
         async def storm(world: il.World, every: float = 300) -> None:
             while True:
                 await world.sleep(world.random.exponential(every))
                 world.crash("broker", "20s")
 
-    The run does not wait for it.
+    The run does not wait for a fault schedule to finish.
     """
 
     def __init__(self, stage: Stage, scenario: _core.Scenario, devices: Mapping[str, Node]):
-        """The simulation makes it; a schedule does not."""
+        """Only the simulation creates a World."""
         Participant.__init__(self, stage, "fault schedule", "run", 1)
         Controls.__init__(self, stage.run, scenario, devices)
 

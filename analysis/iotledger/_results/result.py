@@ -38,15 +38,15 @@ def _described(name: str) -> cached_property[pandas.DataFrame]:
 
 
 class Result:
-    """The results of a run or of a sweep, as pandas data frames and as figures.
+    """The results of a run or a sweep, as pandas data frames and figures.
 
         study = il.Result("results/lossy-links")
         print(study.summary)
         study.plot("latency", "p95").savefig("latency.pdf")
 
-    `il.run` and `il.sweep` return one. Each table is read from `folder` when it is first asked for.
-    Tables of a sweep have `point` and the swept keys as further columns. A table that the scenario
-    does not write raises FileNotFoundError.
+    `il.run` and `il.sweep` return a Result. Each table is read from `folder` on first access.
+    The tables of a sweep have additional columns: `point` and the swept keys. Reading a table that
+    the scenario does not write raises FileNotFoundError.
     """
 
     operations = _described("operations")
@@ -71,8 +71,8 @@ class Result:
     def __init__(self, folder: str | os.PathLike[str]) -> None:
         """Opens the finished result in a folder.
 
-        Raises FileNotFoundError if the folder has none, and ValueError if one of its files is
-        missing or not as it was written.
+        Raises FileNotFoundError if the folder has no finished result, and ValueError if one of its
+        files is missing or has been modified.
         """
         self.folder: Path = Path(folder)
         self.temporary_folder: tempfile.TemporaryDirectory[str] | None = None  # removed with this
@@ -83,16 +83,16 @@ class Result:
 
     @cached_property
     def block_files(self) -> list[Path]:
-        """The exported blocks, by path, if there are any: Fabric's tools decode them."""
+        """The paths of the exported blocks, if any. Fabric's tools can decode them."""
         return sorted(self.folder.glob("**/blocks/*/block_*.pb"))
 
     @cached_property
     def summary(self) -> pandas.DataFrame:
-        """One row for each point and quantity, such as `pubcheck.latency`; a single run is point 1.
+        """One row per point and quantity, such as `pubcheck.latency`. A single run is point 1.
 
-        `count`, `mean`, `stddev`, `min`, `p50`, `p95`, `p99` and `max` are over the values of all
-        repetitions, in the row's `unit`. `ci95` is half the width of the 95 % confidence interval
-        of the mean. It needs two repetitions or more, and is NaN for a single run.
+        `count`, `mean`, `stddev`, `min`, `p50`, `p95`, `p99` and `max` pool the values of all
+        repetitions, in the row's `unit`. `ci95` is the half-width of the 95 % confidence interval
+        of the mean. It needs at least two repetitions, and is NaN for a single run.
         """
         if "points" in self.manifest:
             return self._table("summary")
@@ -107,28 +107,28 @@ class Result:
     def plot(self, quantity: str | Iterable[str], statistic: str = "mean", *,
              by: str | Iterable[str] = (), x: str | None = None,
              ax: Axes | Iterable[Axes] | None = None) -> Figure:
-        """Draws a statistic of some quantities over a swept key, as a figure for a paper.
+        """Plots a statistic of one or more quantities against a swept key, as a figure for a paper.
 
             study.plot("latency", "p95", by="mqtt.qos").savefig("loss.pdf")
 
-        `quantity` is a name from `summary` (`pubcheck.latency`), the end of names (`latency`), or a
-        list of these. Each quantity has a panel; without a sweep, those of one unit share a panel.
-        `statistic` is mean, p50, p95, p99, min, max, stddev or count.
+        `quantity` is a name from `summary` (`pubcheck.latency`), a suffix of such names (`latency`),
+        or a list of these. Each quantity gets a panel; without a sweep, quantities with the same unit
+        share a panel. `statistic` is mean, p50, p95, p99, min, max, stddev or count.
 
-        `x` is the swept key along the axis; by default it is one that `by` does not name. Each
-        value of `by`, and of any further swept key, has a line. The end of a key will do (`qos`)
-        if no other ends so. If `x` has texts for values, or no key is left for it, there are bars
-        instead of lines, or points if the axis is logarithmic.
+        `x` is the swept key on the x-axis; the default is a key that `by` does not name. Each value
+        of `by`, and of any other swept key, gets a line. You can abbreviate a key to a unique suffix
+        (`qos`). If the values of `x` are not numeric, or no key is left for `x`, the plot has bars
+        instead of lines, or markers if the axis is logarithmic.
 
-        The statistic is taken of each run by itself. The line is the mean of these values over the
-        repetitions, and the band or error bar is that mean's 95 % confidence interval by Student's
-        t. So a line of p95 is the mean of the runs' p95, whereas `summary` has the p95 of all runs
-        together. With one repetition there is no band. A run in which a quantity has no value is
-        left out, but its count is 0.
+        The statistic is computed per run. The line is its mean over the repetitions, and the band or
+        error bar is that mean's 95 % confidence interval (Student's t). A p95 line is therefore the
+        mean of the runs' p95, whereas `summary` has the p95 of all runs pooled. With one repetition
+        there is no band. A run without a value for the quantity is omitted, except that its count
+        is 0.
 
-        Returns a matplotlib Figure, one column wide for up to four panels. To draw into a figure of
-        your own, pass its axes as `ax`, one for each panel. Either figure's `savefig` keeps text
-        selectable in PDF and SVG. Raises ValueError for a wrong name, and lists the right ones.
+        Returns a matplotlib Figure, which is one column wide for up to four panels. To draw into your
+        own figure, pass its axes as `ax`, one per panel. In both cases, `savefig` keeps text
+        selectable in PDF and SVG. An unknown name raises a ValueError that lists the valid names.
         """
         from .._figures import chart, chart_drawing
 
@@ -158,12 +158,12 @@ class Result:
 
     @cached_property
     def pcap(self) -> list[Path]:
-        """The recordings of nodes' links, by path, if there are any."""
+        """The paths of the packet captures, if any."""
         return sorted(self.folder.glob("**/pcap/*.pcap"))
 
     @cached_property
     def manifest(self) -> dict[str, Any]:
-        """What the result was made from: scenario, seed, versions; and what it cost."""
+        """How the result was produced (scenario, seed and versions), and the time and memory that it took."""
         return manifest.load(self.folder)
 
     def _table(self, name: str) -> pandas.DataFrame:
@@ -193,7 +193,7 @@ class Result:
         return rows
 
     def __getstate__(self) -> dict[str, Any]:
-        """A temporary folder goes with its process, so a pickle has the files themselves."""
+        """A temporary folder is deleted when its process ends, so the pickle contains the files themselves."""
         state = dict(vars(self))
         if self.temporary_folder:
             for paths in ("pcap", "block_files"):

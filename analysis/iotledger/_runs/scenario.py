@@ -22,26 +22,26 @@ from . import key_places
 
 
 class Scenario:
-    """A scenario file, checked, with its defaults filled in.
+    """A validated scenario, with its defaults filled in.
 
-    Every mistake is a `ScenarioError`, a `ValueError` that says in one line where it is and what
-    was expected.
+    Invalid input raises `ScenarioError`, a `ValueError` whose one-line message says where the
+    error is and what was expected.
     """
 
     def __init__(self, core: _core.Scenario, objects: Mapping[str, Any] | None = None):
-        """Wraps a compiled scenario; `load`, `parse` and `of` are the usual ways to one."""
+        """Wraps a scenario of the compiled module. To create a scenario, use `load`, `parse` or `of`."""
         self.core = core
         self.objects = Objects(objects or {})  # of a script, by the names that the scenario has for them
 
     @classmethod
     def of(cls, given: ScenarioLike, devices: Mapping[str, Any] | None = None) -> Scenario:
-        """A new scenario from another, from a file, or from a dict that says what a file would.
+        """Creates a scenario from another scenario, a file, or a dict with the structure of a scenario file.
 
-        In a dict, a function or a class may stand wherever a file has MODULE:NAME.
+        A dict can contain a function or a class wherever a file has MODULE:NAME.
 
         Args:
-            devices: Programs by the name of their group, as `{"meter": meter}`; or dicts with more of a
-                group's keys, as `{"meter": {"program": meter, "count": 40}}`.
+            devices: Device programs by group name, such as `{"meter": meter}`. To set more keys of a group,
+                use a dict: `{"meter": {"program": meter, "count": 40}}`.
         """
         settings = {f"devices.{name}.{key}": value for name, group in (devices or {}).items()
                     for key, value in (group if isinstance(group, Mapping) else {"program": group}).items()}
@@ -56,59 +56,57 @@ class Scenario:
 
     @classmethod
     def load(cls, path: str | os.PathLike[str]) -> Scenario:
-        """Reads a YAML file and what it includes. A name alone, such as `quickstart`, is looked up as the command
-        does: in the current folder, then among the scenarios that come with the program.
-        """
+        """Reads a YAML file and the files that it includes. A plain name, such as `quickstart`, is looked up as on
+        the command line: first in the current folder, then among the bundled scenarios."""
         given = os.fsdecode(path)
         found = find_scenario(Path(given))
         return cls(relocation.load(_core, given if found == Path(given) else str(found)))
 
     @classmethod
     def parse(cls, text: str, source: str = "text") -> Scenario:
-        """Reads YAML text. `source` stands for the file in errors."""
+        """Reads a YAML string. Error messages use `source` as the file name."""
         return cls(_core.Scenario.parse(text, source))
 
     def set(self, key: str, value: Any) -> Scenario:
-        """Sets a key such as `keyVerification.devices`, or a whole section, and returns self.
+        """Overrides a key such as `keyVerification.devices`, or a whole section, and returns self.
 
-        As in `find`, a key may name an entry of a list, as `traffic.publishers[1].payload`, or be abbreviated.
+        As in `find`, you can abbreviate a key, or select a list entry: `traffic.publishers[1].payload`.
 
-        A key set so is taken out of the sweep: it has been fixed. To sweep it over other values,
-        set `sweep.KEY` to a list of them; to sweep nothing, set `sweep` to None.
+        Setting a swept key removes it from the sweep. To sweep it over other values, set `sweep.KEY`
+        to a list. To remove the whole sweep, set `sweep` to None.
 
-        `value` is anything that YAML can say: 50, "5ms", [[1, 3]], {"cores": 4}; or a function or a class
-        of your own. If it does not fit, ScenarioError is raised at once, and the scenario stays as it was.
+        `value` is any YAML-serializable value, such as 50, "5ms", [[1, 3]] or {"cores": 4}, or a plug-in function
+        or class. An invalid value raises ScenarioError immediately, and leaves the scenario unchanged.
         """
         key_places.set_key(self.core, key, yaml_text(self.objects.put(value)), "Scenario.set")
         return self
 
     def get(self, key: str) -> Any:
-        """The value of a key that holds a single one, such as 50 or "5ms"; its default if nothing
-        was said. Of a swept key, what holds without the sweep. Raises KeyError if there is no such key.
-        """
+        """Returns the value of a scalar key, such as 50 or "5ms", or its default if it is not set. For a swept
+        key, this is the value that applies without the sweep. Raises KeyError if there is no such key."""
         try:
             return yaml.safe_load(self.core.get(key))
         except RuntimeError:
             raise KeyError(key) from None
 
     def at_point(self, values: Mapping[str, Any]) -> Scenario:
-        """A new scenario with these values by key, and without the sweep."""
+        """Returns a new scenario without the sweep, in which the given keys have the given values."""
         objects = Objects(self.objects)
         texts = {key: yaml_text(objects.put(value)) for key, value in values.items()}
         return Scenario(self.core.at_point(texts), objects)
 
     def copy(self) -> Scenario:
-        """A scenario like this one, to be changed on its own."""
+        """Returns an independent copy of the scenario."""
         return Scenario(copy.copy(self.core), self.objects)
 
     @property
     def name(self) -> str:
-        """The scenario's name, by default its file's."""
+        """The scenario's name, which defaults to the name of its file."""
         return self.core.name
 
     @property
     def seed(self) -> int:
-        """Seed of all random streams."""
+        """The seed of all random number streams."""
         return self.core.seed
 
     @property
@@ -118,28 +116,28 @@ class Scenario:
                 for axis in self.core.axes}
 
     def has(self, part: str) -> bool:
-        """Whether it has a section, such as `keyVerification`, `devices`, `mqtt` or `fabric`."""
+        """Whether the scenario has a section, such as `keyVerification`, `devices`, `mqtt` or `fabric`."""
         return self.core.has(part)
 
     @property
     def kind(self) -> str:
-        """`key-verification` or `ledger`. Deprecated: a scenario can have many parts; ask `has` for one."""
+        """`key-verification` or `ledger`. Deprecated: a scenario can combine many sections, so use `has`."""
         warnings.warn("Scenario.kind is deprecated: ask Scenario.has for a part", DeprecationWarning, stacklevel=2)
         return "key-verification" if self.has("keyVerification") else "ledger"
 
     @property
     def warnings(self) -> list[str]:
-        """What was written and has not the effect it seems to have, as in a Caliper file: a line
-        each."""
+        """Warnings about settings that do not have the effect that they suggest, such as unused options in a
+        Caliper file. Each warning is one line."""
         return self.core.warnings
 
     @property
     def repetitions(self) -> int:
-        """Runs of each point of the sweep."""
+        """The number of runs per point of the sweep."""
         return self.core.repetitions
 
     def to_yaml(self) -> str:
-        """The whole scenario as YAML, all defaults filled in: one text for one meaning."""
+        """Returns the whole scenario as canonical YAML, with all defaults filled in."""
         return self.core.to_yaml()
 
     def __reduce__(self) -> tuple[Any, ...]:

@@ -36,31 +36,32 @@ def run(scenario: ScenarioLike, run: int = 1,
         messages: bool = False, export_blocks: bool = False, replace: bool = False, *,
         devices: Mapping[str, Any] | None = None,
         on: Mapping[str, Callable[[Trace], Any]] | None = None) -> Result:
-    """Simulates a scenario once, and returns its tables. Its sweep, if it has one, is left out: see `sweep`.
+    """Simulates a scenario once and returns its `Result`. The scenario's sweep is ignored; see `sweep`.
 
         result = il.run({"devices": {"duration": "10min", "meter": {"program": meter, "count": 40}}})
         print(result.summary)
 
-    One run goes at a time in a process; other threads go on meanwhile. Ctrl-C ends it.
+    A process simulates one run at a time; its other threads keep running. Ctrl-C stops the run.
 
     Args:
-        scenario: A `Scenario`, a file, or a dict that says what a file would.
-        run: Number of the run. The same seed and run give the same results.
-        out: Folder for the result files, made if need be. Without it they last as long as the result.
-        pcap: Whether to record the nodes' links (`Result.pcap`), or of which nodes: names or globs.
-        netanim: Whether to write `netanim.xml` for the program NetAnim.
-        messages: Whether to write each message of a key verification (`Result.messages`).
-        export_blocks: Whether to write a ledger's blocks as Fabric encodes them (`Result.block_files`).
-        replace: Whether the results of another scenario, or of another seed or run, in `out` may go.
-        devices: Programs by the name of their group, as `{"meter": meter}`. See `Node`.
-        on: Callbacks by the name of their trace source. See `Simulation.on`.
+        scenario: A `Scenario`, a file, or a dict with the structure of a scenario file.
+        run: Number of the run. The same seed and run number give the same results.
+        out: Folder for the result files, created if necessary. Without it, the files are temporary, and are deleted
+            with the `Result`.
+        pcap: True to capture the packets of all nodes (`Result.pcap`), or names or globs of the nodes to capture.
+        netanim: Whether to write `netanim.xml` for the NetAnim viewer.
+        messages: Whether to record every key verification message (`Result.messages`).
+        export_blocks: Whether to write a ledger's blocks in Fabric's encoding (`Result.block_files`).
+        replace: Whether to delete results in `out` that belong to another scenario, seed or run number.
+        devices: Device programs by group name, such as `{"meter": meter}`. See `Node`.
+        on: Callbacks by trace source name. See `Simulation.on`.
 
     Raises:
-        ScenarioError: The scenario is wrong.
-        ValueError: It has not what is to be traced.
-        RunError: The run came to no result.
-        OSError: `out` cannot be written, or has other results, or other files in the place of results.
-        Exception: Whatever your own code raises, with a note that names the node and the simulated time.
+        ScenarioError: The scenario is invalid.
+        ValueError: The scenario lacks the nodes or the trace source that you asked to trace.
+        RunError: The run failed without a result.
+        OSError: `out` is not writable, contains other results, or contains other files with the names of results.
+        Exception: Any exception from your own code, with a note that names the node and the simulated time.
     """
     with _Run(scenario, run, out, pcap, netanim, messages, export_blocks, replace, devices=devices) as simulation:
         for source, callback in (on or {}).items():
@@ -69,7 +70,7 @@ def run(scenario: ScenarioLike, run: int = 1,
 
 
 class Simulation(Controls):
-    """A run that goes in steps: run until a time, look, change something, go on.
+    """A run that you control in steps: advance to a time, inspect it, inject a fault, and continue.
 
         with il.Simulation("scenarios/telemetry.yaml") as simulation:
             simulation.on("MqttClient.Lost", print)
@@ -77,7 +78,7 @@ class Simulation(Controls):
             simulation.crash("broker", "10s")
             result = simulation.finish()
 
-    Steps alone change no result. A thread has one simulation at a time: a new one closes the one before.
+    Stepping does not affect the results. A thread has one simulation at a time: a new one closes the previous one.
     """
 
     _takes_faults = True
@@ -85,7 +86,7 @@ class Simulation(Controls):
     def __init__(self, scenario: ScenarioLike, run: int = 1, out: str | os.PathLike[str] | None = None,
                  pcap: bool | str | Iterable[str] = False, netanim: bool = False, messages: bool = False,
                  export_blocks: bool = False, replace: bool = False, *, devices: Mapping[str, Any] | None = None):
-        """Sets the run up, at the time 0. Arguments and errors are those of `run`."""
+        """Sets up the run at time 0. The arguments and exceptions are those of `run`."""
         scenario = Scenario.of(scenario, devices)
         if run < 1:
             raise ValueError(f"run: expected a whole number from 1, got '{run}'")
@@ -125,29 +126,29 @@ class Simulation(Controls):
 
     @property
     def now(self) -> float:
-        """Simulated time since the run began [s]."""
+        """Simulated time since the start of the run [s]."""
         return self._run.now()
 
     def on(self, source: str, callback: Callable[[Trace], Any], nodes: str | Iterable[str] = "*") -> None:
-        """Has `callback` called with a `Trace` whenever a trace source reports something, from now on.
+        """From now on, calls `callback` with a `Trace` whenever the trace source fires.
 
-        `source` is one of `trace_sources()`, such as MqttBroker.Received. `nodes` are names or globs.
+        `source` is one of `trace_sources()`, such as MqttBroker.Received. `nodes` selects nodes by name or glob.
         """
         listeners.listen(self._session.stage, source, callback, nodes)
 
     def run_until(self, time: Duration) -> bool:
-        """Simulates until a time, until `pause` is called, or to the end. Returns whether the run can go on."""
+        """Simulates until `time`, a call of `pause`, or the end of the run. Returns False once the run has ended."""
         if seconds(time) < self.now:
             raise ValueError(f"expected a time from now, {self.now:g} s, got {time!r}")
         goes_on: bool = self._do(self._session.advance, min(seconds(time), 1e9))
         return goes_on
 
     def run_for(self, duration: Duration) -> bool:
-        """Does the same for a time from now."""
+        """Like `run_until`, but simulates for a duration from now."""
         return self.run_until(self.now + seconds(duration))
 
     def pause(self) -> None:
-        """Has `run_until` return now. A callback or a program calls it."""
+        """Makes `run_until` return now. Call it from a callback or a device program."""
         self._run.pause()
 
     def finish(self) -> Result:
@@ -157,7 +158,7 @@ class Simulation(Controls):
         return self.stop()
 
     def stop(self) -> Result:
-        """Ends the run where it is, and returns the result. What is under way counts as unfinished or lost."""
+        """Ends the run now and returns the result. Pending operations and messages count as unfinished or lost."""
         statistics = self._do(self._session.finish)
         try:
             add_modules(self._part, self._inputs.roots(self._part))
@@ -170,7 +171,7 @@ class Simulation(Controls):
         return result
 
     def close(self) -> None:
-        """Gives the run up without a result, unless it has ended."""
+        """Aborts the run without a result, unless it has already ended."""
         self._session.close()
         self._close()
 

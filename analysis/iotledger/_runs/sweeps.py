@@ -49,9 +49,9 @@ STOP_SECONDS = 5.0  # for runs to end when their sweep does
 
 
 class SweepError(RuntimeError):
-    """Some runs failed: there is no merged result. `failures` are their Outcomes.
+    """Some runs of a sweep failed, so there is no merged result. `failures` has the Outcome of each failed run.
 
-    If code of the user's has ended a run, the first such traceback is a note of this exception.
+    If an exception in your code ended a run, the first such traceback is attached to this exception as a note.
     """
 
     def __init__(self, failures: Sequence[Outcome], total: int):
@@ -413,35 +413,35 @@ def sweep(scenario: ScenarioLike, axes: Mapping[str, Iterable[Any]] | None = Non
           messages: bool = False, export_blocks: bool = False, replace: bool = False,
           keep: bool = False, *, devices: Mapping[str, Any] | None = None, progress: bool = False,
           cores: int | None = None) -> Result:
-    """Runs a scenario at every combination of values, and returns the merged tables.
+    """Runs a scenario with every combination of values, and returns a `Result` with the merged tables.
 
         study = il.sweep("scenarios/telemetry.yaml", {"network.link.loss": [0, 0.01, 0.05]}, repetitions=5)
         study.plot("latency", "p95").savefig("loss.pdf")
 
-    Each run has a process of its own. Ctrl-C stops them. With `out`, a repeated call goes on from the runs that had
-    finished, unless your code has changed.
+    Each run has its own process, and Ctrl-C stops them all. With `out`, a repeated call executes only the missing runs,
+    unless your code has changed.
 
     Args:
-        scenario: A `Scenario`, a file, or a dict that says what a file would.
-        axes: Values by key, as `{"keyVerification.devices": [3, 10]}`. By default, the scenario's own sweep.
-        repetitions: Runs of each point. By default, those of the scenario.
-        jobs: Processes at a time on this machine. By default, one for each core.
-        executor: What makes the runs instead: `dask://HOST:PORT`, `mpi`, or an executor as those of
-            `concurrent.futures`, whose workers can import iotledger. All must see `out` under the same path.
-        out: Folder for the results. Without it they last as long as the result.
+        scenario: A `Scenario`, a file, or a dict with the structure of a scenario file.
+        axes: Values by key, such as `{"keyVerification.devices": [3, 10]}`. Default: the scenario's own sweep.
+        repetitions: Number of runs per point. Default: the scenario's value.
+        jobs: Number of parallel processes on this machine. Default: one per core.
+        executor: Where to execute the runs instead: `dask://HOST:PORT`, `mpi`, or a `concurrent.futures` executor
+            whose workers can import iotledger. All workers must see `out` under the same path.
+        out: Folder for the results. Without it, the files are temporary, and are deleted with the `Result`.
         pcap, netanim, messages, devices: As in `run`.
-        export_blocks: As in `run`, of each point's first run.
-        replace: Whether the results of another scenario in `out` may go. Runs that fit are kept.
-        keep: Whether finished runs that another build of the program made are kept. Otherwise they are made anew,
-            with a warning.
-        progress: Whether to show how far the sweep is, as the command does; also in a notebook.
-        cores: Processor cores for each run. Its sites, or its bridged brokers, then simulate side by side. The
+        export_blocks: As in `run`, for the first run of each point.
+        replace: Whether to delete results in `out` that belong to another scenario. Runs that still match are kept.
+        keep: Whether to keep finished runs from another build of the simulator. Otherwise they are repeated, with a
+            warning.
+        progress: Whether to show the progress of the sweep, as the command does. This also works in a notebook.
+        cores: Number of CPU cores per run. The run's sites or bridged brokers are then simulated in parallel. The
             results are the same for any number.
 
     Raises:
-        ScenarioError: The scenario is wrong at some point, or cannot be cut for `cores`. Nothing has run.
-        FileExistsError: `out` has other results.
-        SweepError: Runs have failed. It shows the traceback if your own code has ended one.
+        ScenarioError: A point of the sweep is invalid, or cannot be partitioned for `cores`. No run has started.
+        FileExistsError: `out` contains other results.
+        SweepError: Some runs failed. It includes the traceback if an exception in your code ended a run.
     """
     from .._results.result import Result
     from .scenario import Scenario
