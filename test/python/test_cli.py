@@ -58,7 +58,7 @@ def test_run_shows_a_summary_and_says_where_results_are(scenario, capfd):
     assert "results/fake-sweep/report.html" in said.out
     assert re.fullmatch(r"took:    \d+ s", said.out.splitlines()[-1])
     rows = [line for line in said.out.splitlines() if line.startswith("│")]
-    assert len(rows) == 4 and all("ms" in row and "±" in row for row in rows)
+    assert len(rows) == 4 * 3 and all("ms" in row and " to " in row for row in rows)
     assert "8 of 8 runs finished" in said.err
     assert len(said.err.splitlines()) <= 3
     merged = json.loads(Path("results/fake-sweep/manifest.json").read_text(encoding="utf-8"))
@@ -271,7 +271,7 @@ def test_failed_runs_are_named_and_exit_code_is_1(scenario, capfd):
 
 def test_a_run_in_which_nothing_worked_says_why_each_time(scenario, capfd):
     command = ["run", scenario, "--set", "sweep={}", "--set", "test.lose=3"]
-    said = "failed: nothing worked: none of 3 operations came to an answer: 3 timeout"
+    said = "failed: nothing worked: none of 3 operations completed: 3 timeout"
     assert call(*command) == 1
     assert capfd.readouterr().err.splitlines()[-1] == said
     made = stamps("results/fake-sweep")
@@ -313,7 +313,7 @@ def test_a_ledger_that_took_nothing_says_why(tmp_path):
     (2, {"register": "ok"}, "no verification began"),
     (2, {"register": "ok", "flood": "accepted"}, "no verification began"),
     (0, {"flood": "accepted"}, None), (0, {"register": "ok"}, None),
-    (0, {"register": "timeout"}, "not one operation came to an answer: 1 timeout")])
+    (0, {"register": "timeout"}, "no operation completed: 1 timeout")])
 def test_rounds_that_were_wanted_decide_whether_something_worked(tmp_path, rounds, operations, line):
     write_table(tmp_path / "operations.csv", fake_core.COLUMNS, [
         {"point": 1, "operation": operation, "outcome": outcome}

@@ -53,7 +53,7 @@ def test_unfinished_messages_count_neither_for_nor_against_success(tmp_path, cap
 
 def test_nothing_worked_if_no_message_went_through_and_the_log_is_no_reason(tmp_path):
     _, found = one(tmp_path, publishes=published(["refused", "refused", "unfinished"]), events=["1,sensor1,log,hello"])
-    assert failures.find(found) == {1: "none of 2 published messages went through: 2 refused"}
+    assert failures.find(found) == {1: "none of 2 published messages were accepted: 2 refused"}
 
 
 def test_columns_of_numbers_are_quantities_over_their_finite_values(tmp_path, capsys):

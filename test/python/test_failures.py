@@ -70,11 +70,11 @@ GIVEN_UP = {"events": [{"time_s": 3, "node": "orderer1", "event": "leader-electe
     (LOST, "none of 5 messages arrived: 5 lost"),
     ({**LOST, **GIVEN_UP}, "none of 5 messages arrived: 5 lost (given-up: waited for sensor1)"),
     ({"telemetry": [*LOST["telemetry"], ended(outcome="ok")]}, None),
-    (UNDONE, "none of 2 requests were done: 1 UNAVAILABLE, 1 timeout"),
-    (DENIED, "not one viewing lasted until the viewer left: 1 denied no token"),
-    ({**UNDONE, "transactions": [REGISTERED]}, "none of 2 requests were done: 1 UNAVAILABLE, 1 timeout"),
+    (UNDONE, "none of 2 requests succeeded: 1 UNAVAILABLE, 1 timeout"),
+    (DENIED, "no viewing completed: 1 denied no token"),
+    ({**UNDONE, "transactions": [REGISTERED]}, "none of 2 requests succeeded: 1 UNAVAILABLE, 1 timeout"),
     ({**UNDONE, "transactions": [REGISTERED, ended(round="load", kind="write", code="VALID")]}, None),
-    ({**UNDONE, **LOST}, "none of 5 messages arrived: 5 lost; none of 2 requests were done: 1 UNAVAILABLE, 1 timeout"),
+    ({**UNDONE, **LOST}, "none of 5 messages arrived: 5 lost; none of 2 requests succeeded: 1 UNAVAILABLE, 1 timeout"),
     ({"operations": []}, "no verification began"), ({"transactions": [REGISTERED]}, None), ({"telemetry": []}, None), ({"transactions": []}, "no transaction was sent")])
 def test_nothing_worked_if_all_that_was_wanted_failed(tmp_path, tables, line):
     assert failures.find(tables_of(tmp_path, **tables)) == ({1: line} if line else {})

@@ -241,7 +241,8 @@ def test_terminal_shows_calipers_table(scenario, capfd):
             if line.startswith("│")]
     rows = [row for row in rows if row[0]]  # not where one goes on
     crashes = rows[6:]  # of the leader, after which the fake elects nobody
-    assert crashes == [[value, "never", "never", "0 (0 to 0)"] for value in ("0.5", "1", "2")]
+    assert crashes == [[value, f"{statistic} of 2", "never", "never", "0"] for value in ("0.5", "1", "2")
+                       for statistic in ("mean", "min", "max")]
     rows = rows[:6]
     assert rows[2][:5] == ["1", "create", "18", "2", "-"] and rows[2][6:8] == ["1.30", "1.30"]
     assert rows[5][:4] == ["2", "read", "8", "0"]
@@ -309,10 +310,10 @@ def test_a_run_with_both_has_the_sections_and_quantities_of_both(tmp_path, capsy
     report.print_summary(tables_of(ledger))
 
     text = (ledger / "report.html").read_text(encoding="utf-8")
-    assert re.findall("<h1>(.*)</h1>", text) == ["x", "Key verification", "Ledger", "The whole run"]
+    assert re.findall("<h1>(.*)</h1>", text) == ["x", "Key verification", "Ledger", "System"]
     plots = [plot.split("-", 1)[1] for plot in plots_of(ledger)]  # without the number of the chapter
     assert plots.count("distribution") == 2 and {"parts-all", "stages-1", "resources-1"} <= set(plots)
     both = pandas.read_csv(ledger / "summary.csv")["quantity"]
     assert set(both) == {*alone[0], *alone[1]} - {"broker.cpu"}  # of another resources.csv
     said = capsys.readouterr().out
-    assert "mean latency (operations)" in said and "rounds, as Caliper reports them" in said
+    assert "latency by operation" in said and "rounds, as Caliper reports them" in said

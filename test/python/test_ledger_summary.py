@@ -208,8 +208,8 @@ def test_repetitions_are_summed_or_averaged_and_equal_labels_kept_apart(tmp_path
             [2, "a", 10, 2, 5, 7, 4, 0.5, 3, 14], [2, "a", 20, 0, 5, 7, 3, 1, 2, 30]]
     first, second = table_of(tmp_path, rows)
     # Throughputs 10 and 14: half width 12.706 × 2.8284 / sqrt 2 = 25.4; latencies 2 and 3: 6.35.
-    assert first == ["a", "20", "3", "5.0", "7.0", "4.00", "0.50", "2.50 (0 to 8.85)",
-                     "12.0 (0 to 37.4)"]
+    assert first == ["a", "20", "3", "5.0", "7.0", "4.00", "0.50", "2.50 (CI 0 to 8.85)",
+                     "12.0 (CI 0 to 37.4)"]
     assert second[:3] == ["a", "40", "0"] and second[-1] == "30.0"
 
 

@@ -72,8 +72,8 @@ def test_terminal_and_report_name_the_bottleneck_of_each_point(tmp_path):
 
     assert printed.count("bottleneck:") == 1 and "the CPU of broker is busy" in printed and "count 220)" in printed
     page = (tmp_path / "results" / "plant" / "report.html").read_text(encoding="utf-8")
-    for words in ("Bottlenecks", "nothing is full", "the CPU of broker", "inbox of broker", "Fullest core",
-                  "Fullest link", "Longest queue", "Resources"):
+    for words in ("Bottlenecks", ">none<", "the CPU of broker", "inbox of broker", "Busiest core",
+                  "Busiest link", "Longest queue", "Resources"):
         assert words in page
 
 

@@ -185,6 +185,6 @@ def test_summary_report_and_terminal_count_the_clients_that_an_outage_hit(tmp_pa
         (2, "reconnect.wait"): 4, (2, "reconnect.success"): 0.5, (2, "reconnect.clients"): 2,
         (2, "reconnect.dropped"): 0}
     page = (tmp_path / "report.html").read_text(encoding="utf-8")
-    assert ">173 s</td>" in page and ">1 of 2 not in the run</td>" in page and "Clients served after" in page
+    assert ">173 s</td>" in page and ">1 of 2 never reconnected</td>" in page and "Clients reconnected after" in page
     report.print_summary(Tables(tmp_path, points))
     assert re.search(r" 2 .* 87.0 s .* 173 s .* 1,500", capsys.readouterr().out)

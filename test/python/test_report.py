@@ -168,7 +168,7 @@ def test_one_is_no_plural(tmp_path):
 def test_slowest_operations_are_listed_with_their_parts(swept):
     words = [word for word in page_of(swept).words if word.strip()]
     table = words[words.index("Slowest operations") + 2:]
-    assert table[:9] == ["devices", "delay", "run", "operation", "source", "target", "begun [s]", "latency",
+    assert table[:9] == ["devices", "delay", "run", "operation", "source", "target", "start [s]", "latency",
                          "key generation"]
     rows = pandas.read_csv(swept / "operations.csv").sort_values("latency_s", ascending=False)
     slowest = rows.iloc[0]
@@ -309,7 +309,7 @@ def test_a_curve_has_the_same_colour_in_every_figure():
 
 def test_what_is_shown_over_time_is_named_by_its_keys(swept_once):
     page = (swept_once / "report.html").read_text(encoding="utf-8")
-    assert "Over time: run 1 with devices 3, delay 0ms." in page
+    assert "Plots over time show run 1 with devices 3, delay 0ms." in page
 
 
 def test_names_of_faults_do_not_run_into_each_other():

@@ -43,7 +43,7 @@ def test_report_and_terminal_show_them(folder, capsys):
     report.print_summary(Tables(folder))
     assert re.search(rf"3 .* 66.67 % .* {1.5 * TOTAL:.0f}", capsys.readouterr().out)
     page = (folder / "report.html").read_text(encoding="utf-8")
-    assert "<h2>The steps of a request</h2>" in page and "notify the device" in page
+    assert "<h2>Request latency by stage</h2>" in page and "notify the device" in page
 
 
 def test_of_requests_that_all_failed_there_is_no_latency(tmp_path):

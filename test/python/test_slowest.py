@@ -21,7 +21,7 @@ def told(folder, points=POINTS[:1], **tables):
         (folder / f"{name}.csv").write_text("\n".join([*lines, ""]), encoding="utf-8")
     found = Tables(folder, points)
     page = report.page(found, summary.summarise(found), 1, "name: x")
-    (section,) = [own for _, sections in page["chapters"] for own in sections if "slowest 1 %" in own.heading]
+    (section,) = [own for _, sections in page["chapters"] for own in sections if "Tail latency" in own.heading]
     return [dict(zip(section.tables[0].head, row, strict=True)) for row in section.tables[0].rows]
 
 
@@ -38,11 +38,11 @@ def test_each_point_has_its_own_slowest_and_their_own_cause(tmp_path):
         "device_s,bytes", line(1, 6, 1), *[line(1, 2, 1)] * 198, line(1, 4, 3), line(1, 60, 0, "timeout"),
         *[line(2, 20, 10)] * 100, line(2, 20, 50)])
 
-    assert cells(rows, "b", "which", "operations", "mean latency", "network", "broker", "most of the difference") == [
-        ["x", "slowest 1 %", "2", "7.00 s", "5.00 s", "2.00 s", "network (75 %)"],
-        ["x", "the rest", "198", "3.00 s", "2.00 s", "1.00 s", ""],
-        ["y", "slowest 1 %", "2", "50.0 s", "20.0 s", "30.0 s", "broker (100 %)"],
-        ["y", "the rest", "99", "30.0 s", "20.0 s", "10.0 s", ""]]
+    assert cells(rows, "b", "group", "operations", "mean latency", "network", "broker", "main cause") == [
+        ["x", "slowest 1 %", "2", "7.00 s", "5.00 s", "2.00 s", "network (75 % of the gap)"],
+        ["x", "other 99 %", "198", "3.00 s", "2.00 s", "1.00 s", ""],
+        ["y", "slowest 1 %", "2", "50.0 s", "20.0 s", "30.0 s", "broker (100 % of the gap)"],
+        ["y", "other 99 %", "99", "30.0 s", "20.0 s", "10.0 s", ""]]
 
 
 @pytest.mark.parametrize("channels, parts", [(["one"], ["4.00 s", "2.00 s", "1.00 s"]), (["one", "two"], ["7.00 s"])])
@@ -64,14 +64,14 @@ def test_requests_have_their_steps(tmp_path):
     rows = told(tmp_path, requests=[f"run,start_s,{','.join(REQUEST_STEPS.values())},latency_s,outcome",
                                     line(0), line(8), line(2)])
 
-    assert cells(rows, "requests", "act", "fetch the response", "most of the difference") == [
-        ["1", "9.00 s", "1.00 s", "act (100 %)"], ["2", "2.00 s", "1.00 s", ""]]
+    assert cells(rows, "requests", "act", "fetch the response", "main cause") == [
+        ["1", "9.00 s", "1.00 s", "act (100 % of the gap)"], ["2", "2.00 s", "1.00 s", ""]]
 
 
 def test_telemetry_of_an_earlier_release_has_latencies_without_parts(tmp_path):
     rows = told(tmp_path, telemetry=[HEADS["telemetry"], "1,a,b,t,0,9,1,3,2,ok", "1,a,b,t,0,9,1,,,lost"])
 
-    assert rows == [{"b": "x", "which": "slowest 1 %", "messages": "1", "mean latency": "2.00 s"}]
+    assert rows == [{"b": "x", "group": "slowest 1 %", "messages": "1", "mean latency": "2.00 s"}]
 
 
 def plant(fidelity="message", subscribers=None, publishers=None, **more):
@@ -100,7 +100,7 @@ def test_a_queue_in_the_broker_is_time_in_the_broker(tmp_path):
     rows = il.run(scenario, out=tmp_path).telemetry
 
     assert list(rows["in_broker_s"].diff()[1:]) == pytest.approx([0.040] * 199, abs=0.001)
-    assert told(tmp_path)[0]["most of the difference"].startswith("in the broker")
+    assert told(tmp_path)[0]["main cause"].startswith("in the broker")
 
 
 def test_a_message_that_waits_for_its_subscriber_is_in_the_broker_and_a_lost_one_tells_how_far_it_came():

@@ -36,11 +36,11 @@ def test_the_report_has_one_set_of_stages(result):
     chapters = report.page(tables, summary.summarise(tables), 1, "")["chapters"]
 
     found = {section.heading: section for _, sections in chapters for section in sections}
-    means = found["The slowest 1 % of transactions, beside the rest"].tables[0]
+    means = found["Tail latency of transactions"].tables[0]
     few = found["Slowest transactions"].tables[0]
     slowest = [dict(zip(table.head, next(row for row in table.rows if "create" in row))) for table in (means, few)]
     assert [slowest[0][stage] for stage in STAGES] == [slowest[1][stage] for stage in STAGES]
-    assert [label for label, _ in found["What the latency is made of"].legend] == STAGES
+    assert [label for label, _ in found["Latency by stage"].legend] == STAGES
 
 
 def test_an_earlier_result_with_two_channels_has_only_the_sum_of_the_last_stages(result, tmp_path):

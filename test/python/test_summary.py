@@ -135,8 +135,8 @@ def test_no_server_is_left_out_where_a_part_of_the_devices_stands_for_all(tmp_pa
     roles = found.resources["role"].value_counts()
     assert roles["broker"] == 5 and 30 <= roles["device"] <= 100
     assert found.resources["begin_s"].tolist()[:5] == [0, 1, 2, 3, 4]
-    assert found.tell_shares() == ("Percentiles and distributions are of a random part of the rows, 6.25 % of "
-                                   "resources.csv; all else is of all.")
+    assert found.tell_shares() == ("Percentiles and distributions use a random sample (6.25 % of resources.csv). "
+                                   "Other figures use all rows.")
     of_devices = summary.summarise(found).set_index("quantity").loc["device.cpu"]
     assert (of_devices["count"], of_devices["mean"]) == (1000, pytest.approx(0.1))
 
@@ -286,4 +286,4 @@ def test_table_shows_outcomes_when_not_all_went_well(tmp_path, capsys):
     found = summarise(tmp_path, rows).reset_index()
     operations.Operations().print_summary(Tables(tmp_path), found)
     shown = capsys.readouterr().out
-    assert "1.50 s (2 ok, 1 timeout)" in shown
+    assert "2 ok, 1 timeout" in shown and "1.50 s" in shown

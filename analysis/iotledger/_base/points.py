@@ -14,10 +14,11 @@ import itertools
 import math
 import re
 from dataclasses import dataclass, field
-from typing import Any, Mapping, Sequence
+from typing import Any, Iterable, Iterator, Mapping, Sequence
 
 import yaml
 
+MAX_SHOWN = 24  # characters of a swept list or map that is shown as it was written
 MAX_LABEL = 120  # bytes of a folder name; file systems allow 255
 # CPU time [s] of a run's start, and of each message and transaction by `network.fidelity`. These are our guesses for a
 # slow machine, above the measured figures of doc/scale.rst.
@@ -132,6 +133,55 @@ def short_names(keys: Sequence[str]) -> dict[str, str]:
                 break
         names[key] = name
     return names
+
+
+def short_label(text: str) -> str:
+    """A swept value as tables and plots show it: a long list by its length, a long map by its name or type."""
+    if len(text) <= MAX_SHOWN or not text.startswith(("[", "{")):
+        return text
+    value = yaml.load(text, yaml.BaseLoader)
+    if isinstance(value, list) and len(value) == 1 and isinstance(value[0], dict):
+        value = value[0]
+    if isinstance(value, list):
+        return f"{len(value)} {'entry' if len(value) == 1 else 'entries'}"
+    name = next((value[key] for key in ("name", "label", "type", "profile") if isinstance(value.get(key), str)), "")
+    return name[:MAX_SHOWN] or f"{len(value)} {'key' if len(value) == 1 else 'keys'}"
+
+
+def short_labels(texts: Iterable[str]) -> dict[str, str]:
+    """Distinct short labels for all values of one swept key.
+
+    Where `short_label` gives equal ones, the labels name the fields that differ, or else are numbered.
+    """
+    labels = {text: short_label(text) for text in texts}
+    if len(set(labels.values())) == len(labels):
+        return labels
+    fields = {text: dict(_leaves(yaml.load(text, yaml.BaseLoader))) for text in labels}
+    chosen: list[tuple[str, ...]] = []
+
+    def count(paths: Sequence[tuple[str, ...]]) -> int:
+        return len({tuple(own.get(path) for path in paths) for own in fields.values()})
+
+    for path in sorted(dict.fromkeys(path for own in fields.values() for path in own), key=lambda own: -count([own])):
+        if count([*chosen, path]) > count(chosen):
+            chosen.append(path)
+    named = {text: ", ".join(" ".join([*path[-1:], own[path]]) for path in chosen if path in own) or labels[text]
+             for text, own in fields.items()}
+    if len(set(named.values())) == len(named) and max(map(len, named.values())) <= 1.5 * MAX_SHOWN:
+        return named
+    return {text: f"#{number}: {label}" for number, (text, label) in enumerate(labels.items(), 1)}
+
+
+def _leaves(value: Any, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, ...], str]]:
+    """The scalars in a tree of YAML, each with its path, whose last part is its name."""
+    if isinstance(value, dict):
+        for key, item in value.items():
+            yield from _leaves(item, (*path, key))
+    elif isinstance(value, list):
+        for number, item in enumerate(value, 1):
+            yield from _leaves(item, (*path, str(number), path[-1] if path else "entry"))
+    else:
+        yield path, str(value)
 
 
 def expand(scenario: Any) -> list[Point]:

@@ -13,7 +13,7 @@ from typing import Iterable, Mapping, NamedTuple, Sequence
 
 import pandas as pd
 
-from .._base.points import parse_quantity, short_names, yaml_value
+from .._base.points import parse_quantity, short_labels, short_names, yaml_value
 from .._base.quantities import COLUMNS, half_width, mean_of
 from .._store import records
 from . import figures
@@ -169,7 +169,7 @@ def _shown(written: Iterable[str]) -> dict[str, str]:
     values = list(written)
     if figures.is_numeric(values):
         values.sort(key=figures.number_of)
-    texts = [str(yaml_value(value)) if value.startswith(("'", '"')) else value for value in values]
+    texts = [str(yaml_value(own)) if own.startswith(("'", '"')) else own for own in short_labels(values).values()]
     short = [match[1] if (match := OWN_PART.fullmatch(text)) else text for text in texts]
     times = Counter(short)
     return {value: name if times[name] == 1 else text for value, text, name in zip(values, texts, short)}

@@ -128,7 +128,7 @@ def _distributions(latencies: Mapping[str, pd.Series], noun: str) -> Any:
     _seconds(panel.xaxis, [extreme for found in latencies.values() for extreme in (found.min(), found.max())])
     panel.yaxis.set_major_formatter(PercentFormatter(1.0))
     panel.set_xlabel("latency")
-    panel.set_ylabel(f"{noun} at most this long")
+    panel.set_ylabel(f"cumulative share of {noun}")
     _legend(panel, lines)
     picture.tight_layout()
     return picture

@@ -192,7 +192,7 @@ def distributions(steps: list[tuple[str, list[float], list[float]]], heading: st
         **layout(heading),
         "xaxis": across,
         "yaxis": {**AXIS, "tickformat": "~%", "range": [0, 1.02],
-                  "title": title(f"{noun} at most this long")}}}
+                  "title": title(f"cumulative share of {noun}")}}}
 
 
 def parts(bars: list[Bar], heading: str, x_title: str) -> Figure:

@@ -34,7 +34,7 @@ def build(out: Path, points: Sequence[Point], repetitions: int, scenario_yaml: s
         answer(tables)
     from .._figures import plots
 
-    plots.draw(numbers, tables.keys,
+    plots.draw(tables.labelled(numbers), tables.keys,
                {name: values for activity in tables.activities for name, values in activity.latencies(tables).items()},
                " and ".join(activity.nouns for activity in tables.activities if activity.succeeded), out)
     report_page.write(out, state=state, **page(tables, numbers, repetitions, scenario_yaml))
@@ -43,7 +43,7 @@ def build(out: Path, points: Sequence[Point], repetitions: int, scenario_yaml: s
 
 def page(tables: Tables, numbers: pd.DataFrame, repetitions: int, scenario_yaml: str) -> dict[str, Any]:
     """What the template shows. @param numbers the summary"""
-    scenario = yaml_value(scenario_yaml) or {}
+    scenario, numbers = yaml_value(scenario_yaml) or {}, tables.labelled(numbers)
     chapters: dict[str, list[Section]] = {  # an empty one would count in the ids of later plots
         subject.chapter: [] for subject in SUBJECTS if subject.chapter != "Devices" or tables.has_devices}
     for subject in tables.subjects:

@@ -19,8 +19,8 @@ if TYPE_CHECKING:
 
 OUTCOMES = ("rejected", "refused", "forked", "failed", "token-stolen", "stream-ended")
 MOST_LETTERS = 100  # of a detail; events.csv has all
-TITLE = "attacks, and what peers and clients noticed, first of its kind"
-COLUMNS = ("time [s]", "node", "event", "detail", "times", "nodes")
+TITLE = "attacks and their detection by peers and clients, with the first occurrence of each event"
+COLUMNS = ("time [s]", "node", "event", "detail", "count", "nodes")
 
 
 def rows_of(tables: Tables) -> list[list[str]]:

@@ -26,8 +26,8 @@ if TYPE_CHECKING:
 LOST, NO_SUBSCRIBER = "lost", "no-subscriber"
 HEADS = {OK: "delivered", LOST: "lost", IN_FLIGHT: "in flight", NO_SUBSCRIBER: "no subscriber"}  # of the outcomes
 MANY = 0.01  # share of a group's messages in flight at the end, above which a sentence points them out
-TITLE = "message balance: what became of the MQTT messages of each group of publishers, once for each subscriber"
-NOTE = "The loss also counts messages that are in flight at the end because an outage blocks their way."
+TITLE = "message balance: outcomes of MQTT messages by publisher group, counted once per subscriber"
+NOTE = "Loss includes messages that an outage still blocks at the end of the run."
 
 
 class Balance(Subject):
@@ -109,7 +109,7 @@ def _in_flight(tables: Tables) -> Iterator[str]:
             place = ", ".join(f"{name} {value}" for name, value in zip(tables.names, tables.values[point]))
             others = f", the worst of {(shares > MANY).sum()} such points" if (shares > MANY).sum() > 1 else ""
             yield (f"{waiting[point]:,} of {counts[point]:,} messages of {group} were still in flight "
-                   f"at the end{place and f' ({place}{others})'}. Delivery, latency and loss leave them out.")
+                   f"at the end{place and f' ({place}{others})'}. Delivery, latency and loss exclude them.")
 
 
 def _table(tables: Tables) -> Table:

@@ -12,7 +12,7 @@ import numpy as np
 import pandas as pd
 
 from .._base.quantities import Quantity
-from .._base.text import interval, noun
+from .._base.text import human, noun
 from .._figures import figures
 from .._figures.figures import Frame
 from .._figures.report_figures import (AXIS, HALF_PAGE, MAX_POINTS, WHOLE_PAGE, Figure, layout, literal, over_time,
@@ -56,14 +56,14 @@ class Blocks(Subject):
                    ("transactions", "bytes", "interval", "consensus", "commit"))]
                 for point in points_in(blocks)]
         yield Section(
-            "Blocks", f"{name_first_run(tables, blocks)}Blocks of the workload's transactions, of all channels: "
-            "neither configuration nor deployment.",
+            "Blocks", f"{name_first_run(tables, blocks)}Blocks with workload transactions, on all channels. "
+            "Configuration and deployment blocks are excluded. The table shows means.",
             {"cut-reasons": _cut_reasons(blocks, *_places(tables, blocks, figures.layout(summary, tables.keys))),
              "block-sizes": _sizes(tables.of_first_run(blocks, "cut_s"), events.faults(tables),
                                    WHOLE_PAGE if is_wide else HALF_PAGE)},
             [(name, colour) for name, colour in REASONS.items() if (blocks["reason"] == name).any()], is_wide=is_wide,
-            tables=[Table([*tables.names, "blocks", "transactions", "size", "interval", "consensus",
-                           "commit by all peers"], rows, len(tables.keys))])
+            tables=[Table([*tables.names, "blocks", "transactions per block", "block size", "block interval",
+                           "consensus time", "commit time on all peers"], rows, len(tables.keys))])
 
 
 def of_workload(tables: Tables) -> pd.DataFrame:
@@ -77,7 +77,7 @@ def of_workload(tables: Tables) -> pd.DataFrame:
 
 
 def _mean(row: dict | None) -> str:
-    return interval(row["mean"], row["ci95"], row["unit"]) if row else ""
+    return human(row["mean"], row["unit"]) if row else ""
 
 
 def _places(tables: Tables, blocks: pd.DataFrame, frame: Frame) -> tuple[list[int], list[Any], str]:
@@ -103,7 +103,7 @@ def _cut_reasons(blocks: pd.DataFrame, points: list[int], places: list[Any], bel
              "hovertemplate": "%{text} by %{fullData.name}<extra></extra>"}
             for reason, colour in REASONS.items() if reason in counts]
     return {"data": data, "layout": {
-        **layout("Why blocks were cut"), "barmode": "stack", "bargap": 0.4,
+        **layout("Blocks by cut reason"), "barmode": "stack", "bargap": 0.4,
         "xaxis": {**AXIS, "type": "multicategory" if len(points) > 1 and isinstance(places[0], list) else "category",
                   "showgrid": False, "tickangle": 0, "title": title(below)},
         "yaxis": {**AXIS, "title": title("blocks")}}}
@@ -127,5 +127,5 @@ def _sizes(blocks: pd.DataFrame, faults: Sequence[tuple[float, str]], lines: int
                          in zip(rows["channel"], rows["number"], rows["bytes"].astype("int64"),
                                 rows["transactions"])],
                 "hovertemplate": "%{text}, cut by %{fullData.name} at %{x}s<extra></extra>"})
-    return over_time(data, "Transactions of each block",
+    return over_time(data, "Transactions per block",
                      {"rangemode": "tozero", "title": title("transactions")}, faults, lines)

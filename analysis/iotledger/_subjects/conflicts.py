@@ -77,7 +77,7 @@ def _of_rounds(tables: Tables) -> Table:
         good = own.loc[own["is_good"], "count"].sum()
         rows.append([*tables.values[point], label, f"{sent:,}", f"{counts.get((point, label), 0):,}", f"{failed:,}",
                      f"{sent - good - failed:,}", percent(good / sent)])
-    head = [*tables.names, "round", "transactions", "conflicts", "failed by a conflict", "failed otherwise",
+    head = [*tables.names, "round", "transactions", "conflicts", "conflict failures", "other failures",
             "succeeded"]
     return Table(head, rows, len(tables.keys) + 1, "By round", len(rows) > MOST_OPEN)
 
@@ -89,11 +89,11 @@ def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
     rows = [[*tables.values[point], label, read, ", ".join(sorted(own["operation"].unique())),
              name_all(own["client"].unique(), {}), f"{len(own):,}", _within_block(own)]
             for point, label, read, own in _by_key(tables, MOST_KEYS["report"])]
-    words = [*tables.names, "round", "read", "operations", "clients"]
+    words = [*tables.names, "round", "key or range", "operations", "clients"]
     yield Section(
-        "Conflicts", "A transaction conflicts if another one changes what it has read, before it is committed. Each "
-        "attempt counts, for the first such key or range. Numbers are sums over all repetitions. A transaction fails "
-        "otherwise, with ABORTED, if only some of its endorsers have the change yet.",
+        "Conflicts", "A read conflict occurs if another transaction changes a key between the read and the commit. "
+        "Each attempt counts once, for its first conflicting key or range. Counts are summed over all repetitions. If "
+        "only some endorsers have committed the change, the transaction fails with ABORTED, under other failures.",
         tables=[_of_rounds(tables), Table([*words, "conflicts", "changed in the same block"], rows, len(words),
                                           "By key", len(rows) > MOST_OPEN)])
 
@@ -103,7 +103,7 @@ def print_keys(tables: Tables, _summary: pd.DataFrame) -> None:
     rows = [[*tables.values[point], label, read, f"{len(own):,}", _within_block(own)]
             for point, label, read, own in _by_key(tables, MOST_KEYS["terminal"])]
     if rows:
-        print_table("conflicts, by what the transactions had read", [*tables.names, "round", "read", "conflicts",
-                    "in the same block"], rows[:MOST_PRINTED], texts=("round", "read"))
+        print_table("read conflicts by key", [*tables.names, "round", "key or range", "conflicts",
+                    "in the same block"], rows[:MOST_PRINTED], texts=("round", "key or range"))
     if more := len(rows[MOST_PRINTED:]):
         print(f"and {more} more {noun(more, 'rows')} in the report")

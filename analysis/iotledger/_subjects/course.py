@@ -34,12 +34,12 @@ def over_time(tables: Tables, activity: Activity) -> Iterator[Section]:
     found = {end: of_end for end, of_end in zip(ENDS, rates) if of_end.any()}
     faults = events.faults(tables)
     yield Section(
-        f"{title_of(noun)} over time", f"{name_first_run(tables, tables.rows(activity))}How many ended in a second"
+        f"{title_of(noun)} over time", f"{name_first_run(tables, tables.rows(activity))}Completions per second"
         f"{'' if 'failed' in found else '; none failed'}. "
-        f"{'Dashed lines are what the scenario has go wrong. ' if faults else ''}{tables.tell_clock()}".strip(),
+        f"{'Dashed lines mark faults. ' if faults else ''}{tables.tell_clock()}".strip(),
         {f"course-{noun.replace(' ', '-')}": report_figures.over_time(
-            [_steps(end, begins, of_end) for end, of_end in found.items()], f"{title_of(noun)} a second",
-            {"rangemode": "tozero", "title": title(f"{noun} a second")}, faults, WHOLE_PAGE)},
+            [_steps(end, begins, of_end) for end, of_end in found.items()], f"{title_of(noun)} per second",
+            {"rangemode": "tozero", "title": title(f"{noun} per second")}, faults, WHOLE_PAGE)},
         [(end, ENDS[end]) for end in found], is_wide=True)
 
 
@@ -53,7 +53,7 @@ def _steps(end: str, begins: np.ndarray, rates: np.ndarray) -> Figure:
     return {"type": "scatter", "mode": "lines", "name": end, "legendgroup": end,
             "x": shortened(begins), "y": shortened([*rates, rates[-1]]),
             "line": {"shape": "hv", "color": ENDS[end], "width": 1.8},
-            "hovertemplate": f"%{{y}} {end} a second from %{{x}}s on<extra></extra>"}
+            "hovertemplate": f"%{{y}} {end} per second at %{{x}}s<extra></extra>"}
 
 
 def show_slowest(tables: Tables, activity: Activity, words: list[str]) -> Iterator[Section]:
@@ -69,6 +69,6 @@ def show_slowest(tables: Tables, activity: Activity, words: list[str]) -> Iterat
               *(human(values[place], "s") if values[place] > 0 else "" for values in shown.values())]
              for place, row in enumerate(rows.to_dict("records"))]
     yield Section(f"Slowest {activity.nouns}",
-                  "Of all points and runs, those that succeeded, with the parts of their latency.",
-                  tables=[Table([*tables.names, "run", *words, "begun [s]", "latency", *shown], cells,
+                  f"The slowest successful {activity.nouns} of all runs, with the time spent in each stage.",
+                  tables=[Table([*tables.names, "run", *words, "start [s]", "latency", *shown], cells,
                                 len(tables.keys) + 1 + len(words))])

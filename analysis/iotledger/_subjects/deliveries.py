@@ -26,9 +26,9 @@ class Deliveries(Activity):
     nouns, group, prefix, begin = "messages", "group", "{}.message", "sent_s"
     words, whom = ("group", "outcome"), "subscriber"
     ratio, good = "delivery", "delivered"
-    title, heading = "messages of {}, from publish to receipt, once for each subscriber", "Deliveries of {}"
-    note = ("From publish to receipt. A message counts once for each of its subscribers. Messages that were still in "
-            "flight at the end are left out, unless an outage blocked their way.")
+    title, heading = "messages of {}, from publish to receipt, counted once per subscriber", "Deliveries of {}"
+    note = ("Latency from publish to receipt. Each message counts once per subscriber. Messages still in flight at "
+            "the end are excluded, unless an outage blocked them.")
     are_messages = True
 
     def ended(self, rows: pd.DataFrame) -> pd.Series[float]:

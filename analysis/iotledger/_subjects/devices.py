@@ -52,14 +52,14 @@ class Devices(Subject):
         """Prints the statistics of the recorded numbers; nothing without any."""
         table = _numbers(tables, summary, MOST_PRINTED)
         if table.rows:
-            print_table(f"what devices recorded{table.heading and f' ({table.heading.lower()})'}", table.head,
+            print_table(f"values recorded by devices{table.heading and f' ({table.heading.lower()})'}", table.head,
                         table.rows, texts=("quantity",))
 
     def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         """The same in the report, the most frequent texts, and the numbers over time."""
         if shown := [table for table in (_numbers(tables, summary, MAX_ROWS), _texts(tables)) if table.rows]:
-            yield Section("Devices", "What the programs recorded, over all nodes of a group and all repetitions. "
-                          "Numbers that are not finite are left out.", tables=shown)
+            yield Section("Devices", "Values recorded by device programs, over all nodes of a group and all "
+                          "repetitions. NaN and infinite values are excluded.", tables=shown)
         yield from _over_time(tables, summary)
 
 
@@ -114,7 +114,7 @@ def _texts(tables: Tables) -> Table:
         if others := len(counts) - len(often):
             often.append((f"({others:,} more)", counts.total() - sum(count for _, count in often)))
         rows += [[*tables.values[point], f"{group}.{column}", text, f"{count:,}"] for text, count in often]
-    return Table([*tables.names, "column", "text", "times"], rows[:MAX_ROWS], len(tables.keys) + 2,
+    return Table([*tables.names, "column", "text", "count"], rows[:MAX_ROWS], len(tables.keys) + 2,
                  "Most frequent texts")
 
 
@@ -129,9 +129,9 @@ def _over_time(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     names, faults = _names(tables, summary), events.faults(tables)
     plots = {f"recorded-{number}": _figure(names[quantity.name], quantity, tables.of_load(quantity.rows, "time_s"),
                                            faults) for number, quantity in enumerate(found[:MOST_PLOTS], 1)}
-    notes = ("The line is the mean of what a group recorded in a short step of time; the band goes from the least to "
-             "the greatest value. Both have a gap where nothing was recorded for unusually long.",
-             "Both are of a random part of the rows." * ("devices" in tables.shares),
+    notes = ("The line is the mean of a group's values in each time interval, and the band spans their minimum and "
+             "maximum. A gap means that nothing was recorded for an unusually long time.",
+             "Both use a random sample of the rows." * ("devices" in tables.shares),
              f"These are the first {MOST_PLOTS} of {len(found)} quantities." * (len(found) > MOST_PLOTS),
              tables.tell_clock())
     yield Section("Records over time", name_first_run(tables, tables.devices) + " ".join(filter(None, notes)), plots)

@@ -22,8 +22,8 @@ if TYPE_CHECKING:
 RUN = ["point", "run"]
 COLUMNS = [column for _, column in JOULES]
 NODE = "node"
-RADIO_ONLY = ("Where only the radio has joules, the machine has no figures: give its host the profile esp32 or "
-              "raspberry-pi-4, or hosts.NAME.power.")
+RADIO_ONLY = ("Rows with radio energy only have no power model for the host: use the profile esp32 or "
+              "raspberry-pi-4, or set hosts.NAME.power.")
 
 
 def quantities(tables: Tables) -> Iterator[Quantity]:
@@ -83,7 +83,7 @@ def _table(tables: Tables, summary: pd.DataFrame) -> Table:
             each = [mean(point, f"{role}{'' if work == NODE else f'.{work}'}{part}") for part, _ in JOULES]
             if any(each):
                 rows.append([*tables.values[point], role, work, *each, mean(point, role), mean(point, f"{role}.power")])
-    return Table([*tables.names, "role", "for one", "energy", "idle", "busy", "radio", "whole run, one node",
+    return Table([*tables.names, "role", "per", "energy", "idle", "busy", "radio", "total per node",
                   "mean power"], rows, len(tables.keys) + 2)
 
 
@@ -101,7 +101,7 @@ def print_summary(tables: Tables, summary: pd.DataFrame) -> None:
     """Prints the joules at each point, if any are known."""
     if (summary["unit"] == "J").any():
         table = _table(tables, summary)
-        print_table("energy", table.head, table.rows, ("role", "for one"))
+        print_table("energy", table.head, table.rows, ("role", "per"))
         for note in _notes(tables, table):
             print(note)
 
@@ -110,6 +110,6 @@ def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     """The same in the report."""
     if (summary["unit"] == "J").any():
         table = _table(tables, summary)
-        yield Section("Energy", "The joules of all nodes of a role, divided by the number of things that they work "
-                      "for. Idle is what the machines draw anyway; busy and radio come on top."
+        yield Section("Energy", "Energy of all nodes of a role, divided by the number of readings, operations or "
+                      "transactions. It is the sum of the idle baseline, computation (busy) and the radio."
                       + "".join(f" {note}" for note in _notes(tables, table)), tables=[table])

@@ -18,7 +18,8 @@ if TYPE_CHECKING:
     from .tables import Tables
 
 UNITS = {"election": "s", "resume": "s", "lost": "1"}
-COLUMNS = ("new leader", "new block", "lost")
+TITLE = "failover: time from the crash of the leading orderer, and acknowledged transactions that were lost"
+COLUMNS = ("until new leader", "until next commit", "transactions lost")
 
 
 def quantities(tables: Tables) -> Iterator[Quantity]:
@@ -61,38 +62,29 @@ def _of_run(point: int, run: int, events: pd.DataFrame) -> Iterator[dict[str, An
         yield {**row, "lost": lost}
 
 
-def _title(summary: pd.DataFrame) -> str:
-    """What the numbers of `rows_of` are of."""
-    crashes = int(summary.loc[summary["quantity"] == "failover.lost", "count"].max())
-    return ("crash of the leading orderer: time to a new leader, time to its first block at a peer, "
-            "acknowledged transactions lost" + ("; mean (least to most) of "
-                                                f"{crashes} crashes" if crashes > 1 else ""))
-
-
-def rows_of(tables: Tables, summary: pd.DataFrame) -> list[list[str]]:
-    """A row of cells for each point at which a leader crashed."""
+def _table(tables: Tables, summary: pd.DataFrame) -> Table:
+    """A row for each point at which a leader crashed; after several crashes, rows for the mean and the extremes."""
     found = by_quantity(summary)
-    return [[*tables.values[point], *(_cell(found.get((point, f"failover.{name}"))) for name in UNITS)]
-            for point in points_in(summary) if (point, "failover.lost") in found]
+    crashes = {point: found[point, "failover.lost"]["count"] for point in points_in(summary)
+               if (point, "failover.lost") in found}
+    several = max(crashes.values(), default=0) > 1
+    rows = [[*tables.values[point], *[f"{statistic} of {count}"] * several,
+             *(_cell(found.get((point, f"failover.{name}")), statistic) for name in UNITS)]
+            for point, count in crashes.items() for statistic in (("mean", "min", "max") if count > 1 else ("mean",))]
+    return Table([*tables.names, *["crashes"] * several, *COLUMNS], rows, len(tables.keys) + several)
 
 
-def _cell(row: dict[str, Any] | None) -> str:
-    if row is None:
-        return "never"
-    mean = human(row["mean"], row["unit"])
-    if row["count"] < 2:
-        return mean
-    return f"{mean} ({human(row['min'], row['unit'])} to {human(row['max'], row['unit'])})"
+def _cell(row: dict[str, Any] | None, statistic: str) -> str:
+    return "never" if row is None else human(row[statistic], row["unit"])
 
 
 def print_failover(tables: Tables, summary: pd.DataFrame) -> None:
-    """Prints what followed crashes of the leading orderer, one row a point; nothing without one."""
-    if rows := rows_of(tables, summary):
-        print_table(_title(summary), [*tables.names, *COLUMNS], rows)
+    """Prints what followed crashes of the leading orderer; nothing without one."""
+    if (table := _table(tables, summary)).rows:
+        print_table(TITLE, table.head, table.rows, texts=("crashes",))
 
 
 def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     """The same in the report."""
-    if rows := rows_of(tables, summary):
-        yield Section("Failover", sentence(_title(summary)), tables=[
-            Table([*tables.names, *COLUMNS], rows, len(tables.keys))])
+    if (table := _table(tables, summary)).rows:
+        yield Section("Failover", sentence(TITLE), tables=[table])

@@ -30,8 +30,8 @@ if TYPE_CHECKING:
     from .tables import Tables
 
 LONGEST = 200  # characters of a reason
-TITLE = "what failed, and whom it hit"
-COLUMNS = ("failed", "how", "whom", "times")
+TITLE = "failures by cause, with the affected nodes"
+COLUMNS = ("type", "cause", "affected nodes", "count")
 MOST_ROWS = {"terminal": 10, "report": 100}  # of the table of failures; of more, those that occur most
 MOST_NAMES = 3  # of those that were hit
 NAME = re.compile(r"(.*?)(\d*)")
@@ -72,7 +72,7 @@ def _of_all(told: Activity, ends: pd.DataFrame, reasons: Counter[str]) -> str:
         return _tell(told.none_began, Counter(), reasons)
     count = int(ends["count"].sum())
     what = (f"none of {count:,} {told.nouns} {told.succeeded}" if count > 1 else
-            f"not one {noun(count, told.nouns)} {told.succeeded.replace('were', 'was')}")
+            f"no {noun(count, told.nouns)} {told.succeeded.replace('were', 'was')}")
     counts: Counter[str] = Counter()
     for how, times in zip(_how(told, ends), ends["count"]):
         counts[how] += int(times)
@@ -160,4 +160,4 @@ def print_failures(tables: Tables) -> None:
         print(f"{TITLE}:")
     for *values, kind, how, whom, times in rows:
         place = "".join(f", {name} {value}" for name, value in zip(tables.names, values))
-        print(f"  {times} {how}: {whom or 'nobody is named'} ({kind}{place})")
+        print(f"  {times} {how}: {whom or 'no particular node'} ({kind}{place})")

@@ -42,5 +42,5 @@ def _table(tables: Tables) -> Table:
     rows = [[*tables.values[point], *way, f"{len(own):,}",
              *(human(own[column].sum(), "B") for column in ("from_program_bytes", "to_program_bytes"))]
             for (point, *way), own in tables.guests.groupby(["point", *words])]
-    return Table([*tables.names, *words, "connections", "from the program", "to the program"], rows,
+    return Table([*tables.names, *words, "connections", "sent by the program", "received by the program"], rows,
                  len(tables.keys) + len(words))

@@ -17,12 +17,11 @@ from .subject import Subject, by_quantity, points_in, roles_of
 if TYPE_CHECKING:
     from .tables import Tables
 
-TITLE = ("TLS handshakes: bytes of both ends, and the time from when a client connects until the broker accepts it, "
-         "for the first time and again")
-COMPARED = "; in parentheses, times as much as with the sweep's classical algorithms"
+TITLE = "TLS handshakes: bytes in both directions, and time from connecting until the broker accepts the client"
+COMPARED = "; × is the ratio to the classical algorithms"
 ALGORITHMS = ("network.tls.group", "network.tls.certificate")  # the keys whose values may be post-quantum
 # The head of a column, and the quantity and statistic that it shows.
-COLUMNS = {"bytes": ("bytes", "mean"), "first, mean": ("first", "mean"), "again, p95": ("again", "p95")}
+COLUMNS = {"bytes": ("bytes", "mean"), "mean first connect": ("first", "mean"), "p95 reconnect": ("again", "p95")}
 FAILURES = ("failed attempts", "still failing at the end")  # further columns, if an attempt has failed
 FAILED = "failed"  # the kind of a client's last row if it tried in vain until the end
 NO_DEVICES = ("subscriber", "broker", "attacker")  # roles; a broker is the client of another one by its bridge

@@ -42,7 +42,7 @@ class Load(Subject):
             place = ", ".join(f"{name} {value}" for name, value in zip(tables.names, tables.values[point]))
             print(f"bottleneck: {use.name} is busy {percent(use.busy)} of the time{place and f' ({place})'}")
         if len(full) > MOST_LINES:
-            print(f"bottleneck: the report names those of {len(full) - MOST_LINES} more")
+            print(f"bottleneck: see the report for {len(full) - MOST_LINES} more points")
 
     def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         """The fullest core, link, disk and queue of each point, and the same over time."""
@@ -50,17 +50,17 @@ class Load(Subject):
         if not found:
             return
         families = [family for family in FAMILIES if any(fullest(own, family) for own in found.values())]
-        head = [*tables.names, "bottleneck", *(f"fullest {family}" for family in families), "longest queue"]
-        cells = [[*tables.values[point], own[0].name if own[0].busy >= FULL else "nothing is full",
+        head = [*tables.names, "bottleneck", *(f"busiest {family}" for family in families), "longest queue"]
+        cells = [[*tables.values[point], own[0].name if own[0].busy >= FULL else "none",
                   *(_tell(fullest(own, family)) for family in families), _tell_queue(own)]
                  for point, own in found.items()]
         drawn = sorted(sorted(found, key=lambda point: -found[point][0].busy)[:len(figures.CURVE_COLOURS)])
         labels = {point: tables.labels(pd.DataFrame({"point": drawn}))[point] or "run 1" for point in drawn}
         yield Section(
             "Bottlenecks",
-            f"How much of the time the fullest of each kind was busy while there was work, and the longest wait in any "
-            f"queue. From {percent(FULL)} on it is full. Over time: the first run"
-            f"{'' if len(found) == 1 else ' of each point' if len(drawn) == len(found) else ' of the fullest points'}. "
+            f"Utilization of the busiest core, link and disk under load, and the longest wait in any queue. A "
+            f"resource with at least {percent(FULL)} utilization is a bottleneck. The plots show the first run"
+            f"{'' if len(found) == 1 else ' of each point' if len(drawn) == len(found) else ' of the busiest points'}. "
             f"{tables.tell_clock()}".strip(),
             dict(_over_time(tables, labels)),
             list(zip(labels.values(), figures.CURVE_COLOURS)) if len(drawn) > 1 else [],
@@ -135,7 +135,7 @@ def _spans(tables: Tables, kind: Activity) -> pd.DataFrame:
 
 
 def _tell(use: Use | None) -> str:
-    return f"{use.name.removeprefix('the ')}: {percent(use.busy)}, at most {percent(use.peak)}" if use else ""
+    return f"{use.name.removeprefix('the ')}: mean {percent(use.busy)}, peak {percent(use.peak)}" if use else ""
 
 
 def _tell_queue(found: Sequence[Use]) -> str:
@@ -146,11 +146,11 @@ def _tell_queue(found: Sequence[Use]) -> str:
 def _over_time(tables: Tables, labels: dict[int, str]) -> Iterator[tuple[str, Figure]]:
     first = tables.load[tables.load["run"] == tables.load.groupby("point")["run"].transform("min")]
     first = first.assign(begin=tables.of_load(first, "begin_s"), end=tables.of_load(first, "time_s"))
-    shares: Figure = {"tickformat": "~%", "title": title("busy")}
+    shares: Figure = {"tickformat": "~%", "title": title("utilization")}
     waits: Figure = {"title": title("wait [s]")}
     for name, kinds, column, node, vertical in (
-            ("Fullest core", FAMILIES["core"], "busy", "node", shares),
-            ("Fullest link", FAMILIES["link"], "busy", "node", shares),
+            ("Busiest core", FAMILIES["core"], "busy", "node", shares),
+            ("Busiest link", FAMILIES["link"], "busy", "node", shares),
             ("Longest queue", tuple(NAMES), "wait_s", "queue", waits)):
         rows = first[first["kind"].isin(kinds) & (first[column] > 0)]
         data = [_curve(rows[rows["point"] == point], first[first["point"] == point], column, node, label, colour)

@@ -8,29 +8,28 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, Iterable, Iterator, Sequence
 
 import pandas as pd
-from rich.text import Text
 
 from .._base.points import Point, yaml_value
 from .._base.quantities import Quantity, has_intervals
-from .._base.text import human, interval, print_table
+from .._base.text import human, print_table
 from .._figures import figures, report_figures
 from .._figures.report_page import Card, Section, Table
 from .._store.measures import ANSWERED, ATTACKED, OK
 from . import course, sequence, slowest
 from .outcomes import Activity
-from .subject import by_quantity, points_in
+from .subject import by_quantity, confidence, latency_cells, latency_head, points_in
 
 if TYPE_CHECKING:
     from .tables import Tables
 
 CAUGHT, MISSED = "tampered-send-caught", "tampered-send-missed"  # events of wrong keys
 MEANINGS = {  # of operations, below the terminal's table; doc/protocols.rst has more
-    "register": "a device makes a pair of keys, and the broker tells the others the public one",
-    "topic-register": "the broker makes a pair of keys for a topic, and tells everyone the public one",
-    "topic-subscribe": "a device gets the private key of a topic",
-    "pubcheck": "a device makes sure that its copy of a public key is right",
-    "datasend": "a device encrypts data with such a key, and sends it to another device",
-    "topic-send": "a device encrypts data with such a key, and sends it to a topic's subscribers",
+    "register": "a device generates a key pair, and the broker distributes the public key",
+    "topic-register": "the broker generates a key pair for a topic, and distributes the public key",
+    "topic-subscribe": "a device receives the private key of a topic",
+    "pubcheck": "a device verifies its copy of a public key",
+    "datasend": "a device encrypts data with a verified key, and sends it to another device",
+    "topic-send": "a device encrypts data with a verified key, and sends it to a topic's subscribers",
 }
 # In the order in which tables show them, and the stages of their latency.
 OPERATIONS = ("register", "topic-register", "topic-subscribe", "pubcheck", "datasend", "topic-send")
@@ -44,7 +43,7 @@ class Operations(Activity):
     columns = ("operation", "source", "target", "outcome", "start_s", "end_s", "latency_s", "bytes",
                *(f"{part}_s" for part in PARTS))
     nouns, group, prefix, words, whom = "operations", "operation", "{}", ("operation", "outcome"), "source"
-    succeeded, none_began = "came to an answer", "no verification began"
+    succeeded, none_began = "completed", "no verification began"
     are_sequential, preparing = True, ("register", "topic-register", "topic-subscribe")
     work, workers = "operation", ("device", "broker")
 
@@ -109,19 +108,23 @@ class Operations(Activity):
         yield Card("failed", f"{failed:,}", failed > 0)
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
-        """Prints mean latency with its 95 % confidence interval, and outcomes, at each point.
+        """Prints a row for each point and operation: outcomes, mean latency and its 95 % confidence interval.
 
         Where keys were wrong, also the share of sends with them that were caught.
         """
         ends = tables.whole("operations").ends
         kinds, found, counts = in_order(ends["operation"]), by_quantity(summary), _outcome_counts(ends)
-        head = [*tables.names, *kinds]
-        rows = [[*tables.values[point], *(_cell(found, counts, point, kind) for kind in kinds)]
-                for point in points_in(summary)]
-        if (summary["quantity"] == "pubcheck.caught").any():
-            head.append("caught")
-            rows = [[*row, _caught_share(found, point)] for row, point in zip(rows, points_in(summary))]
-        print_table(f"mean latency{' ± 95 % confidence interval' * has_intervals(summary)} (operations)", head, rows)
+        has_interval, has_caught = has_intervals(summary), bool((summary["quantity"] == "pubcheck.caught").any())
+        rows = []
+        for point in points_in(summary):
+            for kind in (kind for kind in kinds if (point, kind) in counts.index):
+                row = found.get((point, f"{kind}.latency"))
+                rows.append([*tables.values[point], kind, _outcomes_of(counts, point, kind),
+                             human(row["mean"], "s") if row else "", *[confidence(row) if row else ""] * has_interval,
+                             *[_caught_share(found, point) if kind == "pubcheck" else ""] * has_caught])
+        print_table("key verification: latency by operation",
+                    [*tables.names, "operation", "count", "mean latency", *["95 % CI"] * has_interval,
+                     *["wrong keys caught"] * has_caught], rows, texts=("operation",))
         for kind in kinds:
             if kind in MEANINGS:
                 print(f"{kind}: {MEANINGS[kind]}")
@@ -133,15 +136,6 @@ class Operations(Activity):
         yield from course.show_slowest(tables, self, ["operation", "source", "target"])
         yield from _show_numbers(tables, summary)
         yield from sequence.show(tables, summary)
-
-
-def _cell(found: dict, counts: pd.DataFrame, point: int, kind: str) -> str | Text:
-    outcomes = _outcomes_of(counts, point, kind)
-    row = found.get((point, f"{kind}.latency"))
-    if row is None:
-        return f"({outcomes})" if outcomes else ""
-    return Text.assemble(f"{interval(row['mean'], row['ci95'], row['unit'])} ",
-                         (f"({outcomes})", "dim"))
 
 
 def _outcome_counts(ends: pd.DataFrame) -> pd.DataFrame:
@@ -171,25 +165,25 @@ def _show_latency(found: dict[str, pd.Series], tables: Tables, summary: pd.DataF
     """Latencies and their parts: over the main swept key, or how they are distributed."""
     frame = figures.layout(summary, tables.keys)
     if not found:
-        yield Section(note="No operation came to an answer: there is no latency to show.")
+        yield Section(note="No operation completed: there is no latency to show.")
         return
     bars = {name: figures.bars(summary, frame, name) for name in found}
     every_bar = [bar for of_operation in bars.values() for bar in of_operation]
     if frame.x_key is None:
-        yield Section("Latency", "How many operations took at most how long.",
+        yield Section("Latency", "Cumulative distribution of the latency of completed operations.",
                       {"distribution": report_figures.distribution(found, "operations")},
                       list(zip(found, figures.CURVE_COLOURS)))
         parts = {"parts-all": report_figures.parts(every_bar, "Mean of each operation", frame.title)}
     else:
-        yield Section("Latency", "Mean over the operations of all repetitions that came to an answer"
-                      + "; the band is the mean's 95 % confidence interval" * has_intervals(summary) + ".",
+        yield Section("Latency", "Mean over the completed operations of all repetitions"
+                      + ", with its 95 % confidence interval" * has_intervals(summary) + ".",
                       {f"latency-{name}": report_figures.latency(summary, frame, name, "operations")
                        for name in found},
                       report_figures.curve_legend(summary, frame))
         parts = {f"parts-{name}": report_figures.parts(of_operation, figures.title_of(name), frame.title)
                  for name, of_operation in bars.items()}
-    yield Section("What the latency is made of",
-                  "Mean parts, which add up to the mean latency written above each bar.", parts,
+    yield Section("Latency by stage",
+                  "Mean time in each stage. The stages add up to the mean latency, shown above each bar.", parts,
                   report_figures.part_legend(every_bar), has_switch=True, is_wide=bool(frame.curve_keys))
 
 
@@ -206,25 +200,22 @@ def _show_numbers(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
                 for point in points]
         shown.append(Table([*tables.names, *attacks], rows, len(tables.keys), heading="Attacks"))
     for kind in (kind for kind in kinds if kind not in attacks):
-        head = [*tables.names, "mean latency", "p50", "p95", "p99", "max", "bytes", "success",
-                "operations"]
-        rows = [[*tables.values[point], *_numbers(found, point, kind), _outcomes_of(counts, point, kind)]
+        head = [*tables.names, *latency_head(has_intervals(summary)), "bytes", "success rate", "operations"]
+        rows = [[*tables.values[point], *_numbers(found, point, kind, has_intervals(summary)),
+                 _outcomes_of(counts, point, kind)]
                 for point in points]
         if kind == "pubcheck" and (summary["quantity"] == "pubcheck.caught").any():
             head.append("wrong keys caught")
             rows = [[*row, _caught_share(found, point)] for row, point in zip(rows, points)]
         shown.append(Table(head, rows, len(tables.keys), heading=figures.title_of(kind)))
-    yield Section("In numbers", f"Latency: mean{' ± half the 95 % confidence interval' * has_intervals(summary)}, "
-                  "percentiles over all operations that came to an answer.", tables=shown)
+    yield Section("Statistics by operation", "Latencies are those of completed operations.", tables=shown)
 
 
-def _numbers(found: dict[tuple[int, str], dict[str, Any]], point: int, kind: str) -> Sequence[str]:
+def _numbers(found: dict[tuple[int, str], dict[str, Any]], point: int, kind: str, has_interval: bool) -> Sequence[str]:
     """Cells of latency, size and success."""
     latency, size, success = (found.get((point, f"{kind}.{quantity}"))
                               for quantity in ("latency", "bytes", "success"))
-    return [*([interval(latency["mean"], latency["ci95"], "s"),
-               *(human(latency[column], "s") for column in ("p50", "p95", "p99", "max"))]
-              if latency else [""] * 5),
+    return [*latency_cells(latency, has_interval),
             human(size["mean"], "B") if size else "",
             f"{100 * success['mean']:.4g} %" if success else ""]
 

@@ -19,9 +19,9 @@ if TYPE_CHECKING:
 
 LOST, HEARD = "telemetry-lost", "telemetry-heard"
 CAUSE = "outage.lost."  # in front of the quantity of each cause
-TITLE = ("outages: messages lost in a run, once for each subscriber, and the time from the end of an outage "
-         "until all publishers were heard again")
-COLUMNS = ("lost", "why", "all heard again after")
+TITLE = ("outages: messages lost per run, counted once per subscriber, and the recovery time from the end of an "
+         "outage until messages of all publishers arrive again")
+COLUMNS = ("lost", "causes", "recovery time")
 
 
 def quantities(tables: Tables) -> Iterator[Quantity]:
@@ -60,14 +60,15 @@ def _heard(times: Mapping[str, Any] | None, recovered: Mapping[str, Any] | None)
         return "never" if recovered else ""
     mean, longest = human(times["mean"], "s"), human(times["max"], "s")
     never = recovered["count"] - times["count"]
-    notes = [f"up to {longest}"] * (longest != mean) + [f"{never} of {recovered['count']} never"] * (never > 0)
+    notes = [f"max {longest}"] * (longest != mean)
+    notes += [f"{never} of {recovered['count']} not recovered"] * (never > 0)
     return f"{mean} ({'; '.join(notes)})" if notes else mean
 
 
 def print_outages(tables: Tables, summary: pd.DataFrame) -> None:
     """Prints what outages cost, one row a point; nothing without one."""
     if rows := rows_of(tables, summary):
-        print_table(TITLE, [*tables.names, *COLUMNS], rows, texts=("why",))
+        print_table(TITLE, [*tables.names, *COLUMNS], rows, texts=("causes",))
 
 
 def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:

@@ -11,17 +11,16 @@ from typing import TYPE_CHECKING, Iterator, Mapping, Sequence
 import pandas as pd
 
 from .._base.points import Point
-from .._base.quantities import Quantity
-from .._base.text import human, interval, print_table
+from .._base.quantities import Quantity, has_intervals
+from .._base.text import print_table
 from .._figures import figures, report_figures
 from .._figures.report_page import Card, Section, Table
 from .._store.measures import IN_FLIGHT, OK, is_pending, of_ends
-from .subject import Subject, by_quantity, points_in
+from .subject import Subject, by_quantity, latency_cells, latency_head, points_in
 
 if TYPE_CHECKING:
     from .tables import Tables
 
-LATENCY_HEAD = ("mean latency", "p50", "p95", "p99", "max")
 # Events that explain no failure of others; `failed` is of a ledger's transactions.
 NO_REASONS = ("leader-elected", "commits-resumed", "connection-restored", "telemetry-heard", "failed", "log")
 
@@ -136,17 +135,16 @@ class Activity(Subject):
         """A row for each point: the swept values, how many, the share, the latency, and any messages in flight."""
         found, name, cells = by_quantity(summary), self.prefix.format(flow), []
         waiting = rows.loc[is_pending(rows), "point"].value_counts()
-        share = tables.shares.get(self.name, 1.0)
+        share, has_interval = tables.shares.get(self.name, 1.0), has_intervals(summary)
         for point in points_in(rows):
             ratio, latency = found.get((point, f"{name}.{self.ratio}")), found.get((point, f"{name}.latency"))
             cells.append([*tables.values[point],
                           *([f"{ratio['count']:,}", f"{100 * ratio['mean']:.4g} %"] if ratio else ["0", ""]),
-                          *([interval(latency["mean"], latency["ci95"], "s"),
-                             *(human(latency[column], "s") for column in LATENCY_HEAD[1:])]
-                            if latency else [""] * len(LATENCY_HEAD))])
+                          *latency_cells(latency, has_interval)])
             if len(waiting):
                 cells[-1].append(f"{'about ' * (share < 1)}{waiting.get(point, 0) / share:,.0f}")
-        head = [*tables.names, self.nouns, self.good, *LATENCY_HEAD, *(["also in flight"] if len(waiting) else [])]
+        head = [*tables.names, self.nouns, self.good, *latency_head(has_interval),
+                *(["still in flight"] if len(waiting) else [])]
         return Table(head, cells, len(tables.keys))
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:

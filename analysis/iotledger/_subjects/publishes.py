@@ -28,10 +28,10 @@ class Publishes(Activity):
     columns = ("group", "node", "outcome", "start_s", "latency_s")
     nouns, group, prefix = "published messages", "group", "{}.publish"
     words, whom = ("group", "outcome"), "node"
-    good, bad, succeeded = "accepted", "refused or lost", "went through"
+    good, bad, succeeded = "accepted", "refused or lost", "were accepted"
     title, heading = "messages of {}, until the broker's acknowledgement (QoS 0: until sent)", "Messages of {}"
-    note = ("From the call until the broker's acknowledgement; with QoS 0, until the connection had the message. "
-            "Messages that were still under way at the end are left out.")
+    note = ("Latency from the publish call to the broker's acknowledgement; with QoS 0, until the message was written "
+            "to the connection. Messages still pending at the end are excluded.")
     are_messages, work = True, "message"
 
     def prepare(self, tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:

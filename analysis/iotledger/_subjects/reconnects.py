@@ -32,8 +32,8 @@ OVERFLOW = "backlog-overflow"
 LONGEST_BACKOFF = 120.0  # [s] of TCP: a link that has been up for longer ends no more connections
 CLIENTS = r"reconnect\.(?:(.+)\.)?clients"  # the quantity of all clients, or of those of a role
 MAX_CURVES = 8
-TITLE = "reconnects: the time from the end of a broker's outage until its clients had their CONNACK again"
-COLUMNS = ("clients", "half served after", "95 % after", "the last after", "dropped by the backlog")
+TITLE = "reconnects: time from the end of a broker outage until each client receives its CONNACK"
+COLUMNS = ("clients", "p50", "p95", "last client", "backlog drops")
 
 
 def waits(events: pd.DataFrame) -> pd.DataFrame:
@@ -112,11 +112,11 @@ def _cells(found: Mapping[tuple[int, str], Mapping[str, Any]], point: int, name:
     asked = found[point, f"{name}.success"]["count"]
     missing = asked - (wait["count"] if wait else 0)
     if missing or not wait or not last:  # Percentiles of the others would be too good.
-        times = ["", "", f"{missing:,} of {asked:,} not in the run"]
+        times = ["", "", f"{missing:,} of {asked:,} never reconnected"]
     else:
         mean, longest = human(last["mean"], "s"), human(last["max"], "s")
         times = [human(wait["p50"], "s"), human(wait["p95"], "s"),
-                 mean if mean == longest else f"{mean} (up to {longest})"]
+                 mean if mean == longest else f"{mean} (max {longest})"]
     clients, dropped = found[point, f"{name}.clients"], found.get((point, f"{name}.dropped"))
     return [f"{clients['mean']:,.0f}", *times, f"{dropped['mean']:,.0f}" if dropped else ""]
 
@@ -154,7 +154,7 @@ def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     served = {labels[point]: own["wait"] for point, _, own in _of_points(tables)}
     colours = figures.colours_of(served) if len(served) <= MAX_CURVES else {}
     curves = [_curve(label, served[label], colour) for label, colour in colours.items()]
-    figure = report_figures.over_time(curves, "Clients served after the outage", {
+    figure = report_figures.over_time(curves, "Clients reconnected after the outage", {
         "range": [0, 101], "title": report_figures.title("clients [%]")})
     yield Section("Reconnects", sentence(TITLE), {"reconnects": figure} if curves else None,
                   list(colours.items()) if len(curves) > 1 else (), is_wide=True,

@@ -19,9 +19,9 @@ from .outcomes import Activity
 if TYPE_CHECKING:
     from .tables import Tables
 
-MAPS = {"request-map": ("request.latency", "Latency of a request"),
-        "cpu-map": ("peer.cpu_time", "Core-time of a peer"),
-        "sent-map": ("peer.sent", "Sent by a peer")}
+MAPS = {"request-map": ("request.latency", "Request latency"),
+        "cpu-map": ("peer.cpu_time", "CPU time per peer"),
+        "sent-map": ("peer.sent", "Bytes sent per peer")}
 
 # The steps of the paper's figure 4, as parts of the latency: each ends when its column says.
 # Those by way of a gateway take no time without one, nor storing and retrieving data without a store.
@@ -42,9 +42,9 @@ class Requests(Activity):
     name, chapter = "requests", "Platform"
     columns = ("outcome", "code", "application", "start_s", *REQUEST_STEPS.values(), "latency_s")
     nouns, prefix, words, whom = "requests", "request", ("outcome", "code"), "application"
-    good, bad, succeeded = "done", "not done", "were done"
-    title = "requests for services, from the look into the registry to the fetched response"
-    heading, note = "Requests for services", "From the look into the registry to the fetched response."
+    good, bad, succeeded = "succeeded", "failed", "succeeded"
+    title = "service requests: latency from the registry lookup to the fetched response"
+    heading, note = "Service requests", "Latency from the registry lookup to the fetched response."
     work, workers = "request", ("application", "provider", "gateway")
 
     def ended(self, rows: pd.DataFrame) -> pd.Series:
@@ -65,11 +65,11 @@ class Requests(Activity):
         maps = {name: report_figures.surface(summary, frame, quantity, heading)
                 for name, (quantity, heading) in MAPS.items()}
         if maps := {name: figure for name, figure in maps.items() if figure}:
-            yield Section("Requests and what they cost, over both swept keys",
-                          "Means. What a peer spends includes what it tells the devices of each other.", maps)
+            yield Section("Latency and cost by both swept keys",
+                          "Means. A peer's cost includes notifying each device of the other devices' events.", maps)
         if bars := figures.bars(summary, frame, self.prefix):
-            yield Section("The steps of a request", "Mean steps of the requests that were done, which add up to the "
-                          "mean latency written above each bar.",
+            yield Section("Request latency by stage", "Mean time of successful requests in each stage. The stages add "
+                          "up to the mean latency, shown above each bar.",
                           {"steps": report_figures.parts(bars, "Mean of all requests", frame.title)},
                           report_figures.part_legend(bars), has_switch=True, is_wide=bool(frame.curve_keys))
         yield from slowest.show(tables, self, tables.requests)

@@ -29,12 +29,12 @@ BESIDE_NODES = (*PROGRAMS, "system")  # and what a machine uses all the time, un
 
 # Quantity of the summary, heading, unit, vertical axis: the resources of nodes by role.
 BYTES = {"ticksuffix": "B"}
-USAGE = (("cpu", "CPU", "1", {"tickformat": "~%", "title": title("mean utilisation")}),
+USAGE = (("cpu", "CPU", "1", {"tickformat": "~%", "title": title("mean utilization")}),
          ("memory", "Memory", "B", {**BYTES, "title": title("mean memory")}),
-         ("received", "Network, received", "B", {**BYTES, "title": title("total of a node")}),
-         ("sent", "Network, sent", "B", {**BYTES, "title": title("total of a node")}),
-         ("written", "Disk, written", "B", {**BYTES, "title": title("total of a node")}),
-         ("read", "Disk, read", "B", {**BYTES, "title": title("total of a node")}))
+         ("received", "Network, received", "B", {**BYTES, "title": title("total per node")}),
+         ("sent", "Network, sent", "B", {**BYTES, "title": title("total per node")}),
+         ("written", "Disk, written", "B", {**BYTES, "title": title("total per node")}),
+         ("read", "Disk, read", "B", {**BYTES, "title": title("total per node")}))
 
 # Column, heading, whether it is bytes in the time of a sample: over time.
 SERIES = (("cpu_util", "CPU of the host", False),
@@ -88,7 +88,7 @@ def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     if frame.x_key is not None and _roles_in(summary):
         labels = [curve.label for curve in _usage_curves(summary, frame, "cpu")]
         colours, dashes = figures.colours_of(labels), None
-        note = "; the band is the mean's 95 % confidence interval" * has_intervals(summary)
+        note = ", with the 95 % confidence interval" * has_intervals(summary)
         legend = list(colours.items())
         if len(labels) > len(figures.CURVE_COLOURS):
             of_roles = figures.colours_of(_roles_in(summary))
@@ -100,8 +100,8 @@ def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
             if 1 < len(others) <= len(DASHES):
                 note = f". Lines: {'; '.join(f'{dash} {other}' for dash, other in zip(DASHES.values(), others))}"
         yield Section(
-            "Resources by role", f"Mean over nodes and repetitions{', while the workload lasted' * tables.has_workload}"
-            f"{note}. CPU is of the node's host.",
+            "Resources by role", f"Mean over nodes and repetitions{', during the workload' * tables.has_workload}"
+            f"{note}. CPU is the utilization of the node's host.",
             {f"usage-{number}": figure for number, figure in enumerate(_usage(summary, frame, colours, dashes), 1)},
             legend)
     own = tables.of_first_run(tables.resources, "time_s")
@@ -127,13 +127,13 @@ def _roles_in(summary: pd.DataFrame) -> list[str]:
 def _table(tables: Tables, summary: pd.DataFrame) -> Table:
     """What a node of each role used, at each point."""
     found, roles = by_quantity(summary), _roles_in(summary)
-    heads = {"cpu": "CPU of host", "cpu_time": "core-time", "memory": "memory", **{name: name for name, _ in TOTALS}}
+    heads = {"cpu": "host CPU", "cpu_time": "CPU time", "memory": "memory", **{name: name for name, _ in TOTALS}}
     shown = [name for name in heads if any(f"{role}.{name}" in set(summary["quantity"]) for role in roles)]
     rows = [[*tables.values[point], role,
              *(_mean(found.get((point, f"{role}.{quantity}"))) for quantity in shown)]
             for point in points_in(summary) for role in roles if (point, f"{role}.cpu") in found]
     return Table([*tables.names, "role", *(heads[name] for name in shown)], rows, len(tables.keys) + 1,
-                 "Mean of a node")
+                 "Mean per node")
 
 
 def _mean(row: dict[str, Any] | None) -> str:

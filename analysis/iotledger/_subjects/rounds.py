@@ -62,7 +62,7 @@ def _cell(values: list[float], column: str, digits: int) -> str:
         return f"{EXTREMES[column](values):.{digits}f}"
     mean, half = mean_of(values), half_width(values)
     if half > mean >= 0:
-        return f"{mean:.{digits}f} (0 to {mean + half:.{digits}f})"  # nothing here is ever less
+        return f"{mean:.{digits}f} (CI 0 to {mean + half:.{digits}f})"  # nothing here is ever less
     return f"{mean:.{digits}f}" if min(values) == max(values) else f"{mean:.{digits}f} ± {half:.{digits}f}"
 
 
@@ -80,5 +80,5 @@ def _title(tables: Tables) -> str:
     repetitions = tables.caliper["run"].nunique()
     if repetitions < 2:
         return "rounds, as Caliper reports them"
-    return (f"rounds, as Caliper reports them: sums and extremes of {repetitions} repetitions, "
-            "mean rates and latency ± 95 % confidence interval")
+    return (f"rounds, as Caliper reports them: totals and extremes of {repetitions} repetitions; "
+            "rates and average latency are means ± 95 % confidence interval (CI)")

@@ -131,10 +131,10 @@ def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
             beginning = columns.read(path, most=1000)  # some have millions
             if 0 < len(devices_in(beginning)) <= MAX_DEVICES:
                 messages = columns.read(path)
-                chart = draw(first_exchange(messages), " ".join(["Messages", *point.values.values()]))
+                chart = draw(first_exchange(messages), " ".join(["Messages", *tables.values[point.number]]))
                 yield Section(
-                    "Messages", "The first verification and what is sent after it, with all messages "
-                    "before, in the first run that has few enough devices. Time runs down, not to scale.",
+                    "Messages", "Sequence chart up to the first verification and the data sent after it, from the "
+                    "first run with few enough devices. Time runs downward and is not to scale.",
                     chart=Markup(chart))
                 return
 

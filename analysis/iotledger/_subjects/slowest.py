@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from .tables import Tables
 
 ONE_IN = 100  # is among the slowest
-SLOWEST, REST = "slowest 1 %", "the rest"
+SLOWEST, REST = "slowest 1 %", "other 99 %"
 MOST_DRAWN = 24  # points in a plot
 MOST_NARROW = 3  # points in a plot that stands beside others
 MOST_OPEN = 40  # rows of a table that is not folded away
@@ -76,26 +76,27 @@ def show(tables: Tables, activity: Activity, rows: pd.DataFrame, note: str = "")
         return
     shown = [part for part in parts if any(group.parts.get(part, 0.0) >= SAME
                                            for own in found for _, group in _groups(own))]
-    words = [*tables.names, *filter(None, [by]), "which"]
+    words = [*tables.names, *filter(None, [by]), "group"]
     cells = [[*tables.values[own.point], *([own.kind] if by else []), which, f"{group.size:,}",
               human(group.latency, "s"), *(_part(group, part) for part in shown),
               *([_cause(own) if which == SLOWEST else ""] if shown else [])]
              for own in found for which, group in _groups(own)]
     head = [*words, nouns, "mean latency", *(PART_NAMES[part] for part in shown),
-            *(["most of the difference"] if shown else [])]
+            *(["main cause"] if shown else [])]
     bars = _bars(tables, found, nouns) if shown and len(tables.points) <= MOST_DRAWN else {}
     across = ", ".join(map(spoken, tables.names)) if len(tables.points) > 1 else ""
     is_folded = len(cells) > MOST_OPEN
     yield Section(
-        f"The slowest 1 % of {nouns}, beside the rest",
-        f"Of those that succeeded{', in a random part of the rows' * (activity.name in tables.shares)}. "
-        + (f"The parts are means, and add up to the mean latency. {note}".strip() if shown else
-           "This result does not have the parts of their latency."),
+        f"Tail latency of {nouns}",
+        f"The slowest 1 % of successful {nouns}, compared with the other 99 %"
+        f"{', in a random sample' * (activity.name in tables.shares)}. "
+        + (f"Stage times are means, and add up to the mean latency. {note}".strip() if shown else
+           "This result has no latency stages."),
         {f"slowest-{nouns}-{number}": report_figures.parts(own, heading, across)
          for number, (heading, own) in enumerate(bars.items(), 1)} or None,
         report_figures.part_legend([bar for own in bars.values() for bar in own]), has_switch=True,
         is_wide=len(tables.points) > MOST_NARROW,
-        tables=[Table(head, cells, len(words), "In numbers" if is_folded else "", is_folded)])
+        tables=[Table(head, cells, len(words), "Table" if is_folded else "", is_folded)])
 
 
 def _groups(own: Split) -> list[tuple[str, Group]]:
@@ -113,7 +114,7 @@ def _cause(own: Split) -> str:
         return ""
     more = {part: value - own.rest.parts[part] for part, value in own.slowest.parts.items() if part in own.rest.parts}
     most = max(more, key=more.__getitem__, default="")
-    return most and f"{PART_NAMES[most]} ({100 * more[most] / longer:.0f} %)"
+    return most and f"{PART_NAMES[most]} ({100 * more[most] / longer:.0f} % of the gap)"
 
 
 def _bars(tables: Tables, found: list[Split], nouns: str) -> dict[str, list[Bar]]:
@@ -124,6 +125,6 @@ def _bars(tables: Tables, found: list[Split], nouns: str) -> dict[str, list[Bar]
         heading = title_of(own.kind if is_swept and own.kind else nouns)
         label = ", ".join(tables.values[own.point]) if is_swept else own.kind
         plots.setdefault(heading, []).extend(
-            Bar(label, "1 %" if which == SLOWEST else "rest", group.latency,
+            Bar(label, "1 %" if which == SLOWEST else "99 %", group.latency,
                 {part: value for part, value in group.parts.items() if value >= SAME}) for which, group in _groups(own))
     return plots

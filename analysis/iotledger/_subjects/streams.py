@@ -32,9 +32,9 @@ class Streams(Activity):
                "stalled_s", "bytes")
     is_sampled = False  # `viewers` needs all rows
     nouns, prefix, words, whom = "viewings", "stream", ("outcome", "detail"), "viewer"
-    good, bad, succeeded = "seen to the end", "not seen to the end", "lasted until the viewer left"
-    title = "viewings of live streams, from the wish to watch to the first picture"
-    heading, note = "Live streams", "From the wish to watch to the first picture."
+    good, bad, succeeded = "completed", "failed", "completed"
+    title = "live streams: startup latency, from the viewer's request to the first frame"
+    heading, note = "Live streams", "Startup latency, from the viewer's request to the first frame."
 
     def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series]:
         return steps(rows, self.begin, STEPS)
@@ -58,11 +58,10 @@ class Streams(Activity):
                  *(human(found[point, f"stream.{name}"]["mean"], "s") for name in (*STEPS, "behind", "stalled")),
                  f"{found[point, 'stream.viewers']['max']:.0f}"]
                 for point in points_in(tables.streams) if (point, "stream.viewers") in found]
-        yield Section("Viewers", "Mean times until a viewer has its token, is connected, and has enough video to "
-                      "begin; how far the last picture was behind the camera; how long playing stalled; and "
-                      "the most viewers at a time.", tables=[
-                          Table([*tables.names, "token", "connect", "buffer", "behind", "stalled", "most viewers"],
-                                rows, len(tables.keys))])
+        yield Section("Viewers", "Mean time to get the token, to connect and to fill the buffer; the delay of the "
+                      "last frame behind the camera; and the time for which playback stalled.", tables=[
+                          Table([*tables.names, "token", "connect", "buffer", "live delay", "stall time",
+                                 "peak viewers"], rows, len(tables.keys))])
         yield from slowest.show(tables, self, tables.streams)
 
 

@@ -5,19 +5,22 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Iterable, Iterator, Sequence
+import math
+from typing import TYPE_CHECKING, Any, Iterable, Iterator, Mapping, Sequence
 
 import pandas as pd
 
 from .._base.described import TABLES
 from .._base.quantities import Quantity
+from .._base.text import human, rounded, scale_for
 from .._figures.figures import spoken
 from .._figures.report_page import Card, Section
 
 if TYPE_CHECKING:
     from .tables import Tables
 
-WHOLE_RUN = "The whole run"
+WHOLE_RUN = "System"
+PERCENTILES = ("p50", "p95", "p99", "max")
 
 
 class Subject:
@@ -78,6 +81,27 @@ def by_quantity(summary: pd.DataFrame) -> dict[tuple[int, str], dict[str, Any]]:
     return {(row["point"], row["quantity"]): row for row in summary.to_dict("records")}
 
 
+def latency_head(has_interval: bool) -> list[str]:
+    """The heads of the columns of `latency_cells`."""
+    return ["mean latency", *["95 % CI"] * has_interval, *PERCENTILES]
+
+
+def latency_cells(row: Mapping[str, Any] | None, has_interval: bool) -> list[str]:
+    """The mean, its confidence interval and the percentiles in a row of the summary; empty cells without one."""
+    if row is None:
+        return [""] * len(latency_head(has_interval))
+    return [human(row["mean"], "s"), *[confidence(row)] * has_interval, *(human(row[own], "s") for own in PERCENTILES)]
+
+
+def confidence(row: Mapping[str, Any]) -> str:
+    """`11.8 to 12.9 ms`: the 95 % confidence interval of a mean that cannot be negative; empty if it has none."""
+    if math.isnan(row["ci95"]):
+        return ""
+    factor, unit = scale_for(row["mean"], row["unit"])
+    low, high = max(row["mean"] - row["ci95"], 0.0), row["mean"] + row["ci95"]
+    return f"{rounded(low / factor)} to {rounded(high / factor)} {unit}".strip()
+
+
 def points_in(rows: pd.DataFrame) -> Iterable[int]:
     """The numbers of the points that some rows are of, each once."""
     return map(int, rows["point"].unique())
@@ -89,4 +113,4 @@ def name_first_run(tables: Tables, rows: pd.DataFrame) -> str:
         return ""
     values = tables.values[tables.first_run[0]]
     place = ", ".join(f"{spoken(name)} {value}" for name, value in zip(tables.names, values))
-    return f"Over time: run {tables.first_run[1]}{f' with {place}' if place else ''}. "
+    return f"Plots over time show run {tables.first_run[1]}{f' with {place}' if place else ''}. "

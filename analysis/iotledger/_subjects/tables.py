@@ -15,7 +15,7 @@ import numpy as np
 import pandas as pd
 
 from .._base import interrupts
-from .._base.points import Point, parse_quantity, short_names
+from .._base.points import Point, parse_quantity, short_labels, short_names
 from .._store import parquet, records
 from .._store.whole import Moments, Whole, measure
 from . import SUBJECTS
@@ -33,7 +33,7 @@ class Tables:
     """The tables in the folder of a sweep, or of one run as its point 1, each read when it is first asked for.
 
     `tables.blocks` has the rows of blocks.csv, if any, and `"blocks" in tables` tells whether it is there.
-    Every row has its `point`, the swept values of which are in `values`. Of a sampled table with more than
+    Every row has its `point`, the swept values of which have short labels in `values`. Of a sampled table with over
     MOST_ROWS rows only a random part is kept, the same each time, for percentiles and distributions: `shares` says
     how large it is. What counts all rows is in `whole` and `moments`.
     """
@@ -43,7 +43,9 @@ class Tables:
         self.points = points
         self.keys = list(points[0].values)  # that are swept
         self.names = list(short_names(self.keys).values())  # heads of the keys' columns
-        self.values = {point.number: list(point.values.values()) for point in points}
+        labels = {key: short_labels(point.values[key] for point in points) for key in self.keys}
+        self.values = {point.number: [labels[key][value] for key, value in point.values.items()]
+                       for point in points}
         self.shares: dict[str, float] = {}  # of the rows of tables that were too long to be kept
         self.moments: dict[tuple[int, str], Moments] = {}  # of these tables' quantities, by point and name
         self._rows: dict[str, pd.DataFrame] = {}
@@ -157,7 +159,7 @@ class Tables:
 
     def tell_clock(self) -> str:
         """Says what times count from, where that is not the begin of the run."""
-        return "" if self.first_run not in self._load_began.index else "Times count from when the ledger's workload began."
+        return "" if self.first_run not in self._load_began.index else "Time 0 is the start of the ledger's workload."
 
     @cached_property
     def first_run(self) -> tuple[int, int]:
@@ -172,7 +174,7 @@ class Tables:
     def tell_shares(self) -> str:
         """Says of which tables only a part was kept, and what that part tells; nothing if all were."""
         shares = " and ".join(f"{100 * share:.3g} % of {name}.csv" for name, share in self.shares.items())
-        return shares and f"Percentiles and distributions are of a random part of the rows, {shares}; all else is of all."
+        return shares and f"Percentiles and distributions use a random sample ({shares}). Other figures use all rows."
 
     def read(self, subject: Subject, words: Sequence[str], numbers: Sequence[str]) -> pd.DataFrame:
         """Reads these columns, of which only numbers can be missing, and each row's point and run.
@@ -223,6 +225,11 @@ class Tables:
         point, run = self.first_run
         own = rows[(rows["point"] == point) & (rows["run"] == run)]
         return own.assign(time=self.of_load(own, column))
+
+    def labelled(self, summary: pd.DataFrame) -> pd.DataFrame:
+        """A summary with the short labels of `values` in its columns of swept keys."""
+        return summary.assign(**{key: [self.values[point][place] for point in summary["point"]]
+                                 for place, key in enumerate(self.keys)})
 
     def labels(self, rows: pd.DataFrame) -> dict[int, str]:
         """What tells the points of some rows from each other: the values of the swept keys."""

@@ -27,8 +27,8 @@ class Telemetry(Activity):
     has_only_times = True
     nouns, prefix, begin, whom = "messages", "telemetry", "sent_s", "publisher"
     ratio, good, bad, succeeded = "delivery", "delivered", "lost", "arrived"
-    title = "telemetry: a message counts once for each of its subscribers"
-    heading, note = "Telemetry", "From publish to receipt. A message counts once for each of its subscribers."
+    title = "telemetry: each message counts once per subscriber"
+    heading, note = "Telemetry", "Latency from publish to receipt. Each message counts once per subscriber."
     work, workers = "reading", ("publisher", "subscriber", "broker")
     are_messages = True
 
@@ -57,7 +57,7 @@ class Telemetry(Activity):
     def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         yield from super().show(tables, summary)
         yield from outages.show(tables, summary)
-        yield from slowest.show(tables, self, tables.telemetry, "Waiting in the publisher counts as the way to the "
-                                "broker, and bridges count as the broker.")
+        yield from slowest.show(tables, self, tables.telemetry, "Queuing in the publisher is part of the first "
+                                "stage, and bridges count as time in the broker.")
         yield from course.over_time(tables, self)
         yield from course.show_slowest(tables, self, ["publisher"])

@@ -27,7 +27,7 @@ RATES = (("throughput", "Throughput (TPS)"), ("sendrate", "Send Rate (TPS)"),
          ("askedrate", "Asked Rate (TPS)"))
 STEPS = 100  # of a distribution, of which there may be many
 NOUN = "transactions"
-LAST_STAGE = "The last stage ends when the client has the commit status."
+LAST_STAGE = "The last stage ends when the client receives the commit status."
 OF_DEVICES = "devices"  # the round of devices that users programmed
 OF_PLATFORM = "platform"  # that of the platform's devices and applications
 OTHER_ROUNDS = (OF_DEVICES, OF_PLATFORM, "keyVerification")  # that are no workload's, and so not in caliper.csv
@@ -176,7 +176,7 @@ def _show_latency(found: dict[str, pd.Series], tables: Tables, summary: pd.DataF
     frame = figures.layout(summary, tables.keys)
     if frame.x_key is not None:
         shown = report_figures.curve_legend(summary, frame)
-        note = "Mean over all repetitions; the band is the mean's 95 % confidence interval." * has_intervals(summary)
+        note = "Mean over all repetitions, with its 95 % confidence interval." * has_intervals(summary)
         if rated := [label for label in found if label in set(tables.caliper["Name"])]:
             yield Section("Throughput", note, {
                 f"throughput-{number}": report_figures.throughput(summary, frame, label)
@@ -189,9 +189,9 @@ def _show_latency(found: dict[str, pd.Series], tables: Tables, summary: pd.DataF
     every_bar = [bar for of_round in bars.values() for bar in of_round]
     if frame.x_key is None:
         bars = {"Mean of each round": every_bar}
-    yield Section("What the latency is made of",
-                  "Mean stages of successful transactions, which add up to the mean latency written above "
-                  f"each bar. {LAST_STAGE}",
+    yield Section("Latency by stage",
+                  "Mean time of successful transactions in each stage. The stages add up to the mean latency, shown "
+                  f"above each bar. {LAST_STAGE}",
                   {f"stages-{number}": report_figures.parts(of_round, heading, frame.title)
                    for number, (heading, of_round) in enumerate(bars.items(), 1)},
                   report_figures.part_legend(every_bar), has_switch=True, is_wide=bool(frame.curve_keys))
@@ -213,7 +213,7 @@ def _distribution(tables: Tables, found: dict[str, pd.Series], is_swept: bool) -
     else:
         plots = {"distribution": report_figures.distribution(found, NOUN)}
     return Section("Distribution of latency",
-                   "How many of the successful transactions took at most how long.", plots,
+                   "Cumulative distribution of the latency of successful transactions.", plots,
                    list(zip(curves, figures.CURVE_COLOURS)))
 
 
