@@ -368,6 +368,15 @@ PYBIND11_MODULE(_core, m)
              py::arg("source") = "--set",
              Locked())
         .def("get", &Scenario::GetText, py::arg("key"), Locked())
+        .def(
+            "locate",
+            [](const Scenario& scenario, const std::string& key) {
+                const auto* written = scenario.GetPoint().FindWritten(key);
+                return written ? written->location.ToString() : "";
+            },
+            py::arg("key"),
+            "Where a key was written, as FILE:LINE; empty if it was not.",
+            Locked())
         .def("has", &Scenario::Has, py::arg("part"), Locked())
         .def("at_point", &Scenario::AtPoint, py::arg("values"), Locked())
         .def("to_yaml", &Scenario::ToYaml, Locked())

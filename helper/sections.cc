@@ -63,6 +63,17 @@ DescribeScenario(const std::vector<SectionDescription>& others)
         Own("name", Form::TEXT, "scenario",
             "Name of the scenario and of its results folder. Default: the name of the scenario "
             "file.").NotSwept(),
+        Own("question", Form::TEXT, "",
+            "The question that the scenario answers. The terminal and the report begin with it. "
+            "Like answer and require, it changes no run. An included file's question and answer "
+            "are not inherited.").NotSwept(),
+        Structure("answer", Shape::NAMES, "a list of quantities such as [p95 latency, loss]",
+            "The quantities that answer the question, the main one first, named as in the "
+            "conditions of find. Default: loss and latency if there are faults, else latency and "
+            "throughput.").Optional().NotSwept(),
+        Own("require", Form::TEXT, "",
+            "A condition that every run has to meet, such as p95 latency < 1s and loss < 0.1%. "
+            "Otherwise the exit code is 1. The value none removes an inherited one.").NotSwept(),
         Own("seed", Form::COUNT, "1", "Seed of all random number streams.").UpTo(LARGEST_SEED),
         Own("timeLimit", Form::TIME, "86400s",
             "Simulated time at which a run ends, even if operations are still pending. If the "

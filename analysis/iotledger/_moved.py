@@ -22,8 +22,7 @@ _MODULES = {  # by the package that they are in now
     "_parts": "answers chaincode listeners mistakes node own_code parts script_objects tasks values verifier world",
     "_runs": "block_export executors key_places ledger_library partition_processes partition_ranks partition_tables "
              "partitions scenario session single sweeps worker worker_parts workers",
-    "_find": "limit_backlog limit_cause limit_condition limit_cost limit_key limit_length limit_outcome limit_probe "
-             "limit_scenario limit_search limit_trial limits",
+    "_find": "limit_cause limit_cost limit_key limit_length limit_probe limit_scenario limit_search limit_trial limits",
     "_compare": "comparison comparison_plot comparison_text pairing ratios",
     "_serve": "serve serve_address serve_files serve_sockets serving",
     "_bench": "bench bench_answer bench_goals bench_ledger bench_peers bench_python bench_scale",
@@ -31,6 +30,8 @@ _MODULES = {  # by the package that they are in now
 }
 PATHS = {f"iotledger.{name}": f"iotledger.{package}.{name}" for package, names in _MODULES.items()
          for name in names.split()}
+PATHS |= {f"iotledger.limit_{old}": f"iotledger._results.{new}"
+          for old, new in (("backlog", "backlog"), ("condition", "conditions"), ("outcome", "outcome"))}
 
 
 class Finder:

@@ -53,6 +53,8 @@ Include(ScenarioValue& scenario, size_t level)
     ScenarioValue base =
         ReadYaml(ReadNamedFile(path.string(), name.location, "include"), {path.string(), 1});
     Include(base, level + 1);
+    base.Erase("question"); // whoever changes a scenario asks something else
+    base.Erase("answer");
     scenario.Inherit(base);
 }
 

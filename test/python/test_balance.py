@@ -10,8 +10,8 @@ import iotledger as il
 import pandas
 import pytest
 from iotledger import cli
-from iotledger._find import limit_condition
-from iotledger._find.limit_outcome import Outcome
+from iotledger._results import conditions
+from iotledger._results.outcome import Outcome
 from iotledger._results import merge
 from iotledger._subjects.tables import Tables
 from iotledger._subjects import failures
@@ -362,9 +362,9 @@ def alarm_at(time, size=0):
 
 
 def holds(result, condition):
-    clauses = limit_condition.parse(condition)
+    clauses = conditions.parse(condition)
     outcome = Outcome(Tables(result.folder))
-    return all(own.holds(limit_condition.measure(own, outcome, clauses)) for own in clauses)
+    return all(own.holds(conditions.measure(own, outcome, clauses)) for own in clauses)
 
 
 @pytest.mark.parametrize("others, sections", [

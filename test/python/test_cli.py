@@ -53,7 +53,7 @@ def call(*arguments):
 
 
 def test_run_shows_a_summary_and_says_where_results_are(scenario, capfd):
-    assert call("run", scenario, "--jobs", 2) == 0
+    assert call("run", scenario, "--jobs", 2, "--all") == 0
     said = capfd.readouterr()
     assert "results/fake-sweep/report.html" in said.out
     assert re.fullmatch(r"took:    \d+ s", said.out.splitlines()[-1])
@@ -65,8 +65,7 @@ def test_run_shows_a_summary_and_says_where_results_are(scenario, capfd):
     assert len(merged["runs"]) == 8
 
 
-def test_settings_and_seed_reach_the_run(quick, scenario, monkeypatch):
-    monkeypatch.setattr("iotledger._results.report.print_summary", lambda tables: None)
+def test_settings_and_seed_reach_the_run(quick, scenario):
     assert call("run", scenario, "--set", "keyVerification.rounds=7", "--seed", 5, "--out",
                 "mine") == 0
     manifest = json.loads(Path("mine/0001-devices=3,delay=0ms/run1/manifest.json").read_text(
@@ -113,8 +112,7 @@ def test_too_little_memory_is_one_line_and_exit_code_1(scenario, capfd, monkeypa
     assert len(capfd.readouterr().err.splitlines()) == 1
 
 
-def test_warnings_are_said_once_and_kept_in_the_manifests(quick, scenario, monkeypatch, capfd):
-    monkeypatch.setattr("iotledger._results.report.print_summary", lambda tables: None)
+def test_warnings_are_said_once_and_kept_in_the_manifests(quick, scenario, capfd):
     assert call("run", scenario, "--set", "test.warnings=['b.yaml:3: trim: no effect']") == 0
     said = capfd.readouterr().err.splitlines()
     assert said.count("warning: b.yaml:3: trim: no effect") == 1
@@ -123,8 +121,7 @@ def test_warnings_are_said_once_and_kept_in_the_manifests(quick, scenario, monke
         assert facts["warnings"] == ["b.yaml:3: trim: no effect"]
 
 
-def test_what_runs_warn_of_is_said_once_after_them(quick, scenario, monkeypatch, capfd):
-    monkeypatch.setattr("iotledger._results.report.print_summary", lambda tables: None)
+def test_what_runs_warn_of_is_said_once_after_them(quick, scenario, capfd):
     assert call("run", scenario, "--set", "test.missed=['faults: no crash at 9s']") == 0
     assert capfd.readouterr().err.splitlines()[-1] == "warning: faults: no crash at 9s"
 
@@ -135,8 +132,7 @@ def test_a_node_that_is_not_there_is_not_recorded_in_silence(scenario, capfd):
             in capfd.readouterr().err)
 
 
-def test_what_is_to_be_recorded_decides_which_runs_are_made_anew(quick, scenario, monkeypatch):
-    monkeypatch.setattr("iotledger._results.report.print_summary", lambda tables: None)
+def test_what_is_to_be_recorded_decides_which_runs_are_made_anew(quick, scenario):
     folder = Path("results/fake-sweep")
     command = ["run", scenario, "--set", "sweep.repetitions=1"]
     assert call(*command) == 0
@@ -192,7 +188,6 @@ def test_results_of_another_scenario_are_replaced_only_when_asked(scenario, capf
 
 def test_runs_of_another_build_are_named_and_stay_when_asked(quick, tmp_path, monkeypatch, capfd):
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr("iotledger._results.report.print_summary", lambda tables: None)
     Path("one.yaml").write_text("name: one\n", encoding="utf-8")
     assert call("run", "one.yaml") == 0
     make_older(Path("results/one"), lambda scenario: None)
@@ -250,7 +245,7 @@ def test_streams_that_take_nothing_are_no_riddle(scenario, tmp_path, redirection
 
 
 def test_a_terminal_is_never_too_narrow_or_too_plain_for_the_summary(scenario):
-    program = [sys.executable, "-c", PROGRAM, "run", scenario, "--set",
+    program = [sys.executable, "-c", PROGRAM, "run", scenario, "--all", "--set",
                "sweep={keyVerification.devices: [2]}"]
     environment = {**os.environ, "PYTHONPATH": os.pathsep.join([HERE, ANALYSIS]),
                    "PYTHONIOENCODING": "ascii", "COLUMNS": "9", "FORCE_COLOR": "1"}
@@ -429,7 +424,7 @@ def test_a_report_is_made_of_what_has_finished(scenario, capfd):
     capfd.readouterr()
     assert call("report", folder) == 0
     said = capfd.readouterr().out
-    assert "datasend" in said and said.endswith("report:  results/fake-sweep/unfinished/report.html\n")
+    assert "sending data" in said and said.endswith("report:  results/fake-sweep/unfinished/report.html\n")
     assert "4 of 8 runs had finished" in (folder / "unfinished" / "report.html").read_text(encoding="utf-8")
     assert len(Result(folder / "unfinished").operations["run"].unique()) == 1
     assert not (folder / "manifest.json").exists()
@@ -571,7 +566,7 @@ if not os.fork():
 os.wait()
 with open(sys.argv[-1] + "/manifest.json", "w") as file:
     json.dump(dict(format=1, files=dict(), scenario=dict(), cpuSeconds=0.25), file)
-print("└─┘", flush=True)
+print("failed:     nothing", flush=True)
 time.sleep(0.2)
 while time.process_time() < 0.3: pass
 """, encoding="utf-8")

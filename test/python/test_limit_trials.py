@@ -9,7 +9,8 @@ import random
 import iotledger as il
 import pytest
 from iotledger._base import progress
-from iotledger._find import limit_condition, limit_cost, limit_scenario, limit_trial, limits
+from iotledger._find import limit_cost, limit_scenario, limit_trial, limits
+from iotledger._results import conditions
 from iotledger._find.limit_key import Key
 from test_limits import COUNT, WORK, ledger, plant
 
@@ -20,7 +21,7 @@ INTERVAL = "traffic.publishers.interval"
 def variants(scenario, key, condition):
     scenario = il.Scenario.of(scenario)
     return limit_scenario.Variants(scenario, Key.of(scenario, key), (),
-                                   limit_condition.demand(limit_condition.parse(condition)))
+                                   conditions.demand(conditions.parse(condition)))
 
 
 def site(*others, **more):
@@ -241,7 +242,7 @@ def test_a_full_run_meets_the_condition_at_nine_tenths_of_the_limit_and_breaks_i
 @pytest.mark.parametrize("further", ["max latency < 1s", "loss = 0", "p95 latency < 1s"])
 @pytest.mark.parametrize("condition", ["loss < 0.01%", "p99.99 latency < 1s"])
 def test_a_further_clause_asks_no_less_of_a_trial(condition, further):
-    alone, both = (limit_condition.demand(limit_condition.parse(own))
+    alone, both = (conditions.demand(conditions.parse(own))
                    for own in (condition, f"{condition} and {further}"))
 
     assert alone.samples == both.samples == 20 / 0.0001

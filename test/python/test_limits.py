@@ -8,7 +8,8 @@ import random
 
 import iotledger as il
 import pytest
-from iotledger._find import limit_condition, limit_search
+from iotledger._find import limit_search
+from iotledger._results import conditions
 from iotledger._find.limit_key import Key
 from test_doc import ROOT
 from test_own_code import command
@@ -191,7 +192,7 @@ def test_a_key_may_be_named_in_short(written, name):
     ("CPU of the broker < 0.7", ("", "broker", "cpu", 0.7)), ("throughput > 100 TPS", ("", "", "throughput", 100)),
     ("peer1.org1 cpu use < 80%", ("", "peer1.org1", "cpu", 0.8)), ("p95 < 1s", ("p95", "", "latency", 1))])
 def test_a_clause_may_be_written_as_people_say_it(text, meant):
-    (clause,) = limit_condition.parse(text)
+    (clause,) = conditions.parse(text)
 
     assert (clause.statistic, clause.subject, clause.quantity, clause.bound) == meant
 

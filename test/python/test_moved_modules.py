@@ -19,7 +19,8 @@ def test_each_module_of_a_release_is_the_module_of_today():
     modules = [importlib.import_module(f"iotledger.{name}") for name in names]
 
     assert len(names) > 100
-    assert [Path(module.__file__).stem for module in modules] == names
+    renamed = {"limit_backlog": "backlog", "limit_condition": "conditions", "limit_outcome": "outcome"}
+    assert [Path(module.__file__).stem for module in modules] == [renamed.get(name, name) for name in names]
     assert all(module is importlib.import_module(module.__spec__.name) for module in modules)
 
 

@@ -38,6 +38,8 @@ UNITS: dict[str, tuple[float, str]] = {
 }
 ENDINGS = {"s": "s", "bit/s": "bps", "B": "bytes"}  # of columns, by base unit
 QUANTITY = re.compile(r"([-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?)\s*([A-Za-z\u00b5\u03bc%]*)")
+ASKING = ("question", "answer", "require")  # keys that say what is asked of the results; they change no run
+ASKING_LINES = re.compile(rf"^(?:{'|'.join(ASKING)}):.*\n(?:[ -].*\n)*", re.MULTILINE)  # in a resolved scenario
 
 
 @dataclass(frozen=True)
@@ -199,8 +201,8 @@ def expand(scenario: Any) -> list[Point]:
         label = ",".join(f"{names[key]}={value}" for key, value in chosen.items())
         folder = f"{number:04d}-{file_name(label)}" if label else f"{number:04d}"
         of_point = scenario.at_point(chosen)
-        points.append(Point(number, chosen, folder, of_point.to_yaml(), expected_seconds(of_point),
-                            of_point.own_parts))
+        points.append(Point(number, chosen, folder, ASKING_LINES.sub("", of_point.to_yaml()),
+                            expected_seconds(of_point), of_point.own_parts))
     return points
 
 

@@ -71,6 +71,47 @@ def percent(share: float) -> str:
     return "< 0.001 %" if 0 < share < LEAST_SHARE else f"{100 * share:.3g} %"
 
 
+def digits(value: float, ci95: float = 0.0, most: int = 3, whole: float = math.nan) -> str:
+    """`25.1`, `1,230` or `1.2 ± 0.3`: three significant digits, or fewer if the confidence interval is wider than that.
+
+    @param whole a value that is written only if it is met exactly, as 100 of a percentage
+    """
+    if value in (0, whole) and not ci95:
+        return f"{value:.0f}"
+    if 0 < abs(value) < 1e-6 or abs(value) >= 1e15:
+        return f"{value:.{most - 1}e}"
+    places = max(most - 1 - math.floor(math.log10(abs(float(f"{value:.{most - 1}e}")) or 1)), 0)
+    if ci95 > 0:
+        places = min(places, max(1 - math.floor(math.log10(ci95)), 0))
+    while round(value, places) == whole != value and places < 9:
+        places += 1
+    return f"{value:,.{places}f}" + (f" ± {ci95:,.{places}f}" if round(ci95, places) else "")
+
+
+def scale_of(value: float, unit: str, is_share: bool = False) -> tuple[float, str]:
+    """As `scale_for`, with shares in percent, and rates per second whatever they count."""
+    return (0.01, "%") if is_share else (1.0, unit) if unit == "1/s" else scale_for(value, unit)
+
+
+def amount(value: float, unit: str, is_share: bool = False) -> str:
+    """`25.1 ms`, `99.98 %`, `40.0 per second`, `1,980`."""
+    factor, name = scale_of(value, unit, is_share)
+    if not name and float(value).is_integer():
+        return f"{value:,.0f}"
+    number = digits(value / factor, whole=100.0 if is_share else math.nan)
+    return f"{number} {'per second' if name == '1/s' else name}".strip()
+
+
+def listed(words: Sequence[str], last: str = "and") -> str:
+    """`a, b and c`."""
+    return f" {last} ".join(filter(None, [", ".join(words[:-1]), *words[-1:]]))
+
+
+def shortened(text: str, most: int) -> str:
+    """A text of at most so many letters."""
+    return text if len(text) <= most else f"{text[:most - 1]}…"
+
+
 def with_prefix(value: float) -> str:
     """`20m` of 0.02, `5k` of 5000: a number that a unit of the SI follows."""
     factor, prefix = next((entry for entry in PREFIXES if value >= entry[0]), PREFIXES[-1])

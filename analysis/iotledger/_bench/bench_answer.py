@@ -16,7 +16,7 @@ from .._store import manifest
 from .bench_goals import BenchError, Goal, publish
 
 ARGUMENTS = ("run", "quickstart", "--set", "sweep={}", "--set", "keyVerification.devices=3")
-TABLE_END = "\N{BOX DRAWINGS LIGHT UP AND RIGHT}"
+ANSWER_END = "failed:"  # how its last line begins
 PARTS = {"simulation_s": "the simulation", "answer_s": "until the table is printed", "all_s": "with report and plots"}
 
 
@@ -39,7 +39,7 @@ def measure() -> dict[str, float]:
             encoding="utf-8") as process:
         line = ""
         for line in process.stdout or ():
-            if line.startswith(TABLE_END):
+            if line.startswith(ANSWER_END):
                 said["answer_s"] = _cpu_seconds(process.pid)
         said["all_s"] = _cpu_seconds(process.pid)  # Linux knows it until somebody has waited for the process
         if process.wait() or "answer_s" not in said:

@@ -1,15 +1,21 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What the commands share that run a scenario: loading it, and printing its summary."""
+"""What the commands share that run a scenario: loading it, and printing its answer."""
 
 from __future__ import annotations
 
 import argparse
+import contextlib
+import json
+import math
+import os
 import sys
-from typing import Any
+from typing import Any, Callable
 
 from .errors import FAILED, BadInput, one_line
+
+JSON_FORMAT = 1  # of what --json prints; it rises if a field goes or changes its meaning
 
 
 def load_scenario(options: argparse.Namespace, defaults: str = "") -> Any:
@@ -53,9 +59,69 @@ def _not_built(error: ImportError) -> SystemExit:
     return SystemExit(FAILED)
 
 
-def print_answer(tables: Any) -> None:
-    """Prints the tables of a finished run."""
-    from .._results import report
+def add_all(command: argparse.ArgumentParser) -> None:
+    """Adds --all."""
+    command.add_argument("--all", action="store_true", dest="prints_all",
+                         help="print all tables of the summary after the answer")
 
-    report.print_summary(tables)
-    sys.stdout.flush()  # now, not after the report and the plots
+
+def add_json(command: argparse.ArgumentParser) -> None:
+    """Adds --json."""
+    command.add_argument("--json", action="store_true",
+                         help="print the answer as JSON, and everything else on standard error (doc/ci.rst)")
+
+
+class Printer:
+    """Prints the answer of a result as soon as its tables are summed up, and keeps it."""
+
+    def __init__(self, prints_all: bool):
+        self._prints_all = prints_all
+        self.answer: Any = None
+        self.has_failed = False  # whether a point does not meet the scenario's requirement
+
+    def __call__(self, tables: Any, summary: Any, scenario: Any) -> None:
+        from .._results import answer, report
+
+        self.answer = answer.of(tables, summary, scenario)
+        self.has_failed = not all(self.answer.passed.values())
+        print(self.answer)
+        if self._prints_all:
+            print()
+            report.print_summary(tables)
+        sys.stdout.flush()  # now, not after the report and the plots
+
+
+def with_json(command: Callable[[argparse.Namespace, dict[str, Any]], int]) -> Callable[[argparse.Namespace], int]:
+    """Gives a command its --json. @param command puts the fields of its answer into a dict, and returns the exit code
+
+    Whatever is printed meanwhile goes to standard error, also by users' code and the programs that it starts.
+    """
+    def execute(options: argparse.Namespace) -> int:
+        fields: dict[str, Any] = {}
+        if not options.json:
+            return command(options, fields)
+        stream = sys.stdout
+        stream.flush()
+        kept = os.dup(1)
+        try:
+            os.dup2(2, 1)
+            with contextlib.redirect_stdout(sys.stderr):
+                code = command(options, fields)
+        finally:
+            stream.flush()
+            os.dup2(kept, 1)
+            os.close(kept)
+        if fields:
+            print(json.dumps(_finite({"format": JSON_FORMAT, **fields}), indent=2, allow_nan=False))
+        return code
+
+    return execute
+
+
+def _finite(value: Any) -> Any:
+    """The same with None for each number that JSON does not have."""
+    if isinstance(value, dict):
+        return {key: _finite(own) for key, own in value.items()}
+    if isinstance(value, list):
+        return [_finite(own) for own in value]
+    return None if isinstance(value, float) and not math.isfinite(value) else value

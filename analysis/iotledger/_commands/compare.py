@@ -7,8 +7,10 @@ from __future__ import annotations
 
 import argparse
 from pathlib import Path
+from typing import Any
 
 from .arguments import Commands, to_path
+from .common import add_json, with_json
 from .errors import DONE, BadInput, one_line, unwritable
 
 
@@ -24,11 +26,12 @@ def add_parser(commands: Commands) -> None:
                          help="show mean, p50, p95, p99 or max (default: mean, of latencies also p95)")
     compare.add_argument("--out", metavar="DIR", type=to_path,
                          help="where comparison.csv and comparison.png go (default: results/A-vs-B)")
-    compare.set_defaults(command=execute)
+    add_json(compare)
+    compare.set_defaults(command=with_json(execute))
 
 
-def execute(options: argparse.Namespace) -> int:
-    """Executes the command. @return the exit code"""
+def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
+    """Executes the command. @param fields gets those of --json @return the exit code"""
     from .._compare.comparison import compare
 
     try:
@@ -42,4 +45,7 @@ def execute(options: argparse.Namespace) -> int:
     except OSError as error:
         raise unwritable(error, out) from None
     print(f"table:   {table}\nplot:    {plot}")
+    fields.update(a=str(options.a), b=str(options.b), notes=list(found.notes), results=str(out),
+                  differences={key: {"a": a, "b": b} for key, (a, b) in found.differences.items()},
+                  rows=found.select(options.quantity, options.statistic).to_dict("records"))
     return DONE

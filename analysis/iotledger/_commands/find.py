@@ -9,9 +9,10 @@ import argparse
 import sys
 import time
 from pathlib import Path
+from typing import Any
 
 from .arguments import Commands, add_scenario, to_count, to_path
-from .common import load_scenario
+from .common import add_json, load_scenario, with_json
 from .errors import DONE, FAILED, BadInput, refuse, tell_failures, unwritable, warn
 
 
@@ -36,11 +37,12 @@ def add_parser(commands: Commands) -> None:
                       "and last as long as the condition needs")
     find.add_argument("--out", metavar="DIR", type=to_path,
                       help="where limit.csv and the tries go (default: results/<name of the scenario>-limit)")
-    find.set_defaults(command=execute, pcap=[])
+    add_json(find)
+    find.set_defaults(command=with_json(execute), pcap=[])
 
 
-def execute(options: argparse.Namespace) -> int:
-    """Executes the command. @return the exit code"""
+def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
+    """Executes the command. @param fields gets those of --json @return the exit code"""
     from .._base import progress
     from .._base.points import file_name
     from .._runs import sweeps
@@ -72,4 +74,8 @@ def execute(options: argparse.Namespace) -> int:
     if limit.result:
         print(f"report:  {limit.result.folder / 'report.html'}")
     print(f"took:    {progress.human_time(time.monotonic() - began)}")
+    fields.update(scenario=core.name, key=limit.key, unit=search.key.unit or "1", condition=options.condition,
+                  answer=limit.text.splitlines(), value=limit.value, beyond=limit.beyond, confirmed=limit.confirmed,
+                  kind=limit.kind or None, cause=limit.cause or None, raised=limit.raised,
+                  trials=limit.tries.to_dict("records"), results=str(out))
     return FAILED if limit.value is None else DONE

@@ -8,7 +8,7 @@ from __future__ import annotations
 import argparse
 
 from .arguments import Commands, to_path
-from .common import print_answer
+from .common import Printer, add_all
 from .errors import DONE, BadInput
 
 
@@ -17,6 +17,7 @@ def add_parser(commands: Commands) -> None:
     report = commands.add_parser("report", help="make summary, report and plots anew; of a sweep that goes on, or was "
                                  "interrupted, from the runs that have finished")
     report.add_argument("folder", metavar="DIR", type=to_path)
+    add_all(report)
     report.set_defaults(command=execute)
 
 
@@ -25,12 +26,12 @@ def execute(options: argparse.Namespace) -> int:
     from .._results import merge
 
     try:
-        tables = merge.rebuild(options.folder)
+        tables = merge.rebuild(options.folder, Printer(options.prints_all))
     except ValueError as error:  # of the results, or of the scenario of an unfinished sweep
         raise BadInput(error) from None
+    except BrokenPipeError:
+        raise
     except OSError as error:
         raise BadInput(f"{error.filename or options.folder}: {error.strerror or error}") from None
-    if tables.folder != options.folder:
-        print_answer(tables)
     print(f"report:  {tables.folder / 'report.html'}")
     return DONE

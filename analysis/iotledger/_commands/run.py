@@ -1,20 +1,21 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`run`: runs a scenario and shows its summary."""
+"""`run`: runs a scenario and shows its answer."""
 
 from __future__ import annotations
 
 import argparse
 import fnmatch
 import itertools
+import json
 import sys
 import time
 from pathlib import Path
 from typing import Any
 
 from .arguments import Commands, add_pcap, add_scenario, to_count, to_path
-from .common import load_scenario, print_answer
+from .common import Printer, add_all, add_json, load_scenario, with_json
 from .errors import DONE, FAILED, BadInput, one_line, refuse, tell_failures, unwritable, warn
 
 PRINTED_LINES = 10  # that are shown of what the user's code has printed
@@ -24,9 +25,14 @@ def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     run = commands.add_parser(
         "run", help="run a scenario, or every point of its sweep",
-        epilog="Exit code: 0 done; 1 a run failed, or nothing worked in any: no verification or send "
-        "came to an answer, no transaction succeeded; 2 bad usage or bad input.")
+        epilog="Exit code: 0 done; 1 a point does not meet the requirement, a run failed, or nothing succeeded in "
+        "any; 2 bad usage or bad input.")
     add_scenario(run)
+    run.add_argument("--require", metavar="CONDITION", action="append", default=[],
+                     help="what every run has to meet, as 'p95 latency < 1s and loss < 0.1%%'; overrides the key "
+                     "require (doc/ci.rst)")
+    add_all(run)
+    add_json(run)
     run.add_argument("--cores", metavar="N", type=to_count, default=0,
                      help="cores for each run: its sites, or its bridged brokers, simulate side by side; the results "
                      "are the same for any N")
@@ -50,11 +56,11 @@ def add_parser(commands: Commands) -> None:
     run.add_argument("--export-blocks", metavar="DIR", type=to_path,
                      help="write a ledger's blocks, of the first run of each point, as block_N.pb "
                      "into DIR, for Fabric's own tools")
-    run.set_defaults(command=execute)
+    run.set_defaults(command=with_json(execute))
 
 
-def execute(options: argparse.Namespace) -> int:
-    """Executes the command. @return the exit code"""
+def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
+    """Executes the command. @param fields gets those of --json @return the exit code"""
     from .._base import progress
     from .._base.points import file_name
     from .._base.traces import Traces
@@ -66,7 +72,10 @@ def execute(options: argparse.Namespace) -> int:
         raise BadInput("--jobs: expected without --executor, whose workers decide how many runs go at a time")
     scenario = load_scenario(options)
     out = options.out or Path("results") / file_name(scenario.name)
+    printer = Printer(options.prints_all)
     try:
+        if options.require:
+            scenario.set("require", json.dumps(" and ".join(options.require), ensure_ascii=False), "--require")
         plan = sweeps.make_plan(scenario, out, options.run_point,
                                 Traces(tuple(options.pcap), options.netanim,
                                        options.messages, options.export_blocks is not None), options.keep,
@@ -79,7 +88,7 @@ def execute(options: argparse.Namespace) -> int:
     warn(scenario.warnings)
     try:
         shown = progress.for_stream(advise=lambda: _faster_way(scenario, options.pcap or options.netanim))
-        tables = sweeps.execute(plan, options.jobs, options.executor, shown, options.replace, print_answer)
+        tables = sweeps.execute(plan, options.jobs, options.executor, shown, options.replace, printer)
         if options.export_blocks:
             block_export.publish(out, plan.points, options.export_blocks)
     except sweeps.SweepInterrupted as stop:
@@ -107,7 +116,10 @@ def execute(options: argparse.Namespace) -> int:
     if options.export_blocks:
         print(f"blocks:  {options.export_blocks}/")
     print(f"took:    {progress.human_time(time.monotonic() - began)}")
-    return _tell_broken(tables)
+    if options.json:
+        fields.update(printer.answer.to_dict(), scenario=scenario.name, results=str(out),
+                      report=str(out / "report.html"))
+    return max(_tell_broken(tables), FAILED if printer.has_failed else DONE)
 
 
 def _tell_printed(plan: Any) -> None:

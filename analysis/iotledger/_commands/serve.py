@@ -13,7 +13,7 @@ from typing import Any
 
 from .._base.blame import is_blamed
 from .arguments import Commands, add_pcap, add_scenario, to_path
-from .common import load_scenario, print_answer, simulator
+from .common import Printer, add_all, load_scenario, simulator
 from .errors import DONE, FAILED, BadInput, one_line, refuse, unwritable, warn
 
 
@@ -22,7 +22,8 @@ def add_parser(commands: Commands) -> None:
     serve = commands.add_parser(
         "serve", help="run a scenario in real time, with ports for real MQTT clients and Fabric SDKs",
         epilog="Without --mqtt and --fabric, the standard ports of the scenario's services are opened. Ctrl-C ends the "
-        "run and writes its results. Exit code: 0 success; 1 the run failed; 2 bad usage or bad input.")
+        "run and writes its results. Exit code: 0 success; 1 the run failed, or does not meet the key require; 2 bad "
+        "usage or bad input.")
     add_scenario(serve, has_jobs=False)
     for protocol, server in (("mqtt", "broker"), ("fabric", "peers")):
         serve.add_argument(f"--{protocol}", metavar="PORT", action="extend", default=[],
@@ -40,6 +41,7 @@ def add_parser(commands: Commands) -> None:
                        help="results folder (default: results/<scenario name>-served, or -served-2 …)")
     serve.add_argument("--replace", action="store_true", help="delete existing results, including their recording")
     add_pcap(serve)
+    add_all(serve)
     serve.set_defaults(command=execute)
 
 
@@ -51,7 +53,7 @@ def execute(options: argparse.Namespace) -> int:
     from .._store import folders
 
     wishes = serve.Wishes(options.mqtt, options.fabric, options.broker, options.speed, options.allow_remote)
-    out = options.out
+    out, printer = options.out, Printer(options.prints_all)
     try:
         wishes.check()
         scenario = load_scenario(options, wishes.section())
@@ -62,7 +64,7 @@ def execute(options: argparse.Namespace) -> int:
         if (out / "scenario.yaml").exists() and (out / "scenario.yaml").samefile(options.scenario):
             raise BadInput(f"{out}: expected an output folder without the scenario itself; choose another with --out")
         warn(point.warnings)
-        facts = serve.serve(point, wishes, out, options.replace, Traces(tuple(options.pcap)), print_answer)
+        facts = serve.serve(point, wishes, out, options.replace, Traces(tuple(options.pcap)), printer)
     except folders.OtherResults as error:
         raise BadInput(f"{one_line(error)}; choose another folder with --out, or add --replace") from None
     except core.RunError as error:
@@ -75,7 +77,7 @@ def execute(options: argparse.Namespace) -> int:
     warn(line for line in facts["warnings"] if line not in point.warnings)
     print(f"results: {out}/\nreport:  {out / 'report.html'}")
     print(f"replay:  iot-ledger run {shlex.quote(str(out / 'scenario.yaml'))} --out {shlex.quote(f'{out}-replayed')}")
-    return DONE
+    return FAILED if printer.has_failed else DONE
 
 
 def _address(text: str) -> Any:

@@ -7,11 +7,11 @@ from __future__ import annotations
 
 from typing import Any, Iterator, Mapping, NamedTuple
 
-from .._base.points import parse_quantity, yaml_text, yaml_value
+from .._base.points import ASKING, parse_quantity, yaml_text, yaml_value
 from .._store.inputs import PART
 from .._store.stored import FORMAT, flat
 
-NO_SETTINGS = ("name", "sweep", FORMAT)  # they change nothing in a point's runs
+NO_SETTINGS = ("name", "sweep", FORMAT, *ASKING)  # they change nothing in a point's runs
 NOT_SET = "none"
 
 

@@ -10,11 +10,11 @@ from collections import Counter
 from typing import Callable, NamedTuple, Sequence
 
 from .._base.text import clipped, human, percent
+from .._results.conditions import USED, Clause, used_by
+from .._results.outcome import SENT, Outcome
 from .._subjects.load import FAMILIES, FULL, Use
 from .._subjects.outcomes import other_reasons
 from .._subjects.transactions import error_messages
-from .limit_condition import USED, Clause, used_by
-from .limit_outcome import SENT, Outcome
 
 REMEDIES = {
     "cpu": "twice the speed of the machines of the role {role}",

@@ -10,8 +10,8 @@ import re
 from typing import Any, Mapping, NamedTuple
 
 from .._base.points import parse_quantity
+from .._results.conditions import Demand
 from .._subjects.failures import groups_of
-from .limit_condition import Demand
 
 Tree = Mapping[str, Any]  # a resolved scenario, each value as its text
 

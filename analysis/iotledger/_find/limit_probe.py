@@ -13,11 +13,11 @@ import math
 from typing import Any, Callable, Iterator, Mapping, NamedTuple, Sequence
 
 from .._base.text import human, percent
+from .._results.conditions import Clause
 from .._runs.sweeps import SweepError
 from .._subjects.failures import groups_of
 from . import limit_cause
 from .limit_cause import Cause
-from .limit_condition import Clause
 from .limit_length import Tree, number
 from .limit_scenario import Variant
 from .limit_trial import Trial

@@ -9,10 +9,10 @@ import contextlib
 import math
 from typing import Any, Callable, Collection, Iterator, Mapping, NamedTuple
 
+from .._results.conditions import Demand
 from .._runs.scenario import Scenario
 from .._subjects.failures import groups_of
 from . import limit_length
-from .limit_condition import Demand
 from .limit_key import Key, at, tree_of
 from .limit_length import Tree, number
 

@@ -15,14 +15,15 @@ from typing import Callable, Sequence
 from .._base.points import file_name
 from .._base.progress import Progress
 from .._base.text import human, percent
+from .._results import conditions
+from .._results.conditions import Clause
+from .._results.outcome import GROWING, SENT, Outcome
 from .._runs import sweeps
 from .._store import manifest
 from .._subjects.tables import Tables
 from .._subjects.failures import groups_of
-from . import limit_condition, limit_cost, limit_length
-from .limit_condition import Clause
+from . import limit_cost, limit_length
 from .limit_key import Key
-from .limit_outcome import GROWING, SENT, Outcome
 from .limit_scenario import Variant
 
 SATURATED = 0.97  # utilization at which a growing queue needs no longer run to be believed
@@ -120,7 +121,7 @@ class Runner:
         return plans
 
     def _judge(self, variant: Variant, plan: sweeps.Plan) -> Trial:
-        folder, demand = Path(plan.tasks[0].folder), limit_condition.demand(self.clauses)
+        folder, demand = Path(plan.tasks[0].folder), conditions.demand(self.clauses)
         publishers = [int(own["count"]) for own in groups_of(variant.tree, "traffic", "publishers")]
         outcome = Outcome(Tables(folder, plan.points), demand.fatal_growth(variant.written), demand.tail, publishers)
         measured = [self._measure(clause, outcome) for clause in self.clauses]
@@ -138,7 +139,7 @@ class Runner:
     def _measure(self, clause: Clause, outcome: Outcome) -> float:
         """A value with which a flow does not even begin, as when no client can connect, has the worst result."""
         try:
-            value = limit_condition.measure(clause, outcome, self.clauses)
+            value = conditions.measure(clause, outcome, self.clauses)
         except ValueError:
             is_expected = clause in self._valid or ("telemetry" in outcome.tables and not outcome.flows)
             if is_expected and clause.quantity in WORST:

@@ -18,13 +18,13 @@ from typing import TYPE_CHECKING, Any, Callable, Collection, Mapping, NamedTuple
 from .._base.points import ENDINGS
 from .._base.progress import Progress, for_caller
 from .._base.text import percent
-from .._results import merge
+from .._results import conditions, merge
+from .._results.conditions import USED
 from .._results.result import Result
 from .._runs import sweeps
 from .._runs.scenario import Scenario, ScenarioLike
 from .._subjects import load
-from . import limit_cause, limit_condition, limit_length, limit_probe, limit_search
-from .limit_condition import USED
+from . import limit_cause, limit_length, limit_probe, limit_search
 from .limit_key import Key
 from .limit_scenario import CRYPTO, DURATION, Variant, Variants
 from .limit_trial import Runner, Trial
@@ -88,11 +88,11 @@ class Search:
         if scenario.axes:
             warnings.warn(f"find leaves out the sweep over {', '.join(scenario.axes)}", stacklevel=3)
         scenario = scenario.at_point({})
-        self.clauses = limit_condition.parse(condition)
+        self.clauses = conditions.parse(condition)
         self.key = Key.of(scenario, key)
         self._condition = " ".join(condition.split())
         self._is_least = self.key.is_relieving if least is None else least
-        self._variants = Variants(scenario, self.key, fixed, limit_condition.demand(self.clauses))
+        self._variants = Variants(scenario, self.key, fixed, conditions.demand(self.clauses))
         self._start = self.key.near(self.key.value if start is None else self.key.read(start))
         self.changes = self._variants.quick(self._start).changes
         self._quick: dict[float, Trial] = {}  # by value

@@ -35,10 +35,10 @@ DERIVED = ("summary.csv", "report.html", "latency.png", "parts.png", *AS_PARQUET
 
 
 def publish(out: Path, points: Sequence[Point], repetitions: int, scenario_yaml: str,
-            answer: Callable[[Tables], None] | None = None) -> Tables:
+            answer: Callable[..., None] | None = None) -> Tables:
     """Writes the merged tables, the summary, the report and the plots, and last the manifest.
 
-    @param answer called when the tables are summed up, before there are a report and plots
+    @param answer called with the tables, their summary and the scenario, before there are a report and plots
     @return the merged tables, as far as they were read
     """
     runs = [(point, out / point.folder / f"run{run}")
@@ -47,7 +47,7 @@ def publish(out: Path, points: Sequence[Point], repetitions: int, scenario_yaml:
 
 
 def _publish(out: Path, runs: Sequence[tuple[Point, Path]], repetitions: int, scenario_yaml: str, state: str = "",
-             answer: Callable[[Tables], None] | None = None) -> Tables:
+             answer: Callable[..., None] | None = None) -> Tables:
     """Does so for some runs. @param state of the sweep, for the report, if it has not ended"""
     from . import report
 
@@ -84,10 +84,10 @@ def _checked(folder: Path) -> dict[str, Any]:
     return facts
 
 
-def rebuild(out: Path) -> Tables:
-    """Makes the merged files anew from a sweep's runs. @throws ResultError"""
+def rebuild(out: Path, answer: Callable[..., None] | None = None) -> Tables:
+    """Makes the merged files anew from a sweep's runs. @param answer as `publish` has it @throws ResultError"""
     if not (out / manifest.NAME).exists() and any(out.glob(f"{folders.POINTS}/run*/{manifest.NAME}")):
-        return _publish_unfinished(out)
+        return _publish_unfinished(out, answer)
     facts = manifest.load(out)
     if "points" not in facts:
         raise ResultError(f"{out}: expected the results of a scenario, got those of one run")
@@ -98,10 +98,10 @@ def rebuild(out: Path) -> Tables:
         points = points_of(facts, text)
     except (KeyError, TypeError):
         raise ResultError(f"{out / manifest.NAME}: expected the manifest of a sweep") from None
-    return publish(out, points, repetitions, text)
+    return publish(out, points, repetitions, text, answer)
 
 
-def _publish_unfinished(out: Path) -> Tables:
+def _publish_unfinished(out: Path, answer: Callable[..., None] | None) -> Tables:
     """Makes merged files in a folder of their own from the runs of a sweep that have finished; it may be going on."""
     from .. import _core
 
@@ -119,7 +119,7 @@ def _publish_unfinished(out: Path) -> Tables:
     withdraw_unfinished(out)
     (out / UNFINISHED).mkdir(exist_ok=True)
     return _publish(out / UNFINISHED, runs, scenario.repetitions, Inputs(text).stored(text),
-                    f"{len(runs)} of {total} {noun(total, 'runs')} had finished")
+                    f"{len(runs)} of {total} {noun(total, 'runs')} had finished", answer)
 
 
 def withdraw_unfinished(out: Path) -> None:

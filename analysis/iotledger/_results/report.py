@@ -22,7 +22,7 @@ from . import summary
 
 
 def build(out: Path, points: Sequence[Point], repetitions: int, scenario_yaml: str, state: str = "",
-          answer: Callable[[Tables], None] | None = None) -> Tables:
+          answer: Callable[..., None] | None = None) -> Tables:
     """Writes summary.csv, report.html and the plots from the merged tables in a folder.
 
     @param state of the sweep, if it has not ended @param answer called when there is a summary @return the tables
@@ -31,7 +31,7 @@ def build(out: Path, points: Sequence[Point], repetitions: int, scenario_yaml: s
     numbers = summary.summarise(tables)
     summary.write(numbers, out / "summary.csv")
     if answer:
-        answer(tables)
+        answer(tables, numbers, yaml_value(scenario_yaml) or {})
     from .._figures import plots
 
     plots.draw(tables.labelled(numbers), tables.keys,

@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from matplotlib.figure import Figure
 
     from .._subjects.tables import Tables
+    from .answer import Answer
 
 
 def _described(name: str) -> cached_property[pandas.DataFrame]:
@@ -103,6 +104,20 @@ class Result:
         summary.write(summary.summarise(self._tables()), text)
         text.seek(0)
         return columns.read(text)
+
+    @cached_property
+    def answer(self) -> Answer:
+        """The answer to the scenario's question, and whether each point meets its `require`.
+
+            print(result.answer)
+            assert all(result.answer.passed.values())
+
+        It is what the command prints; `answer.to_dict()` has the fields of `--json`.
+        """
+        from . import answer, summary
+
+        tables = self._tables()
+        return answer.of(tables, summary.summarise(tables), self.manifest["scenario"])
 
     def plot(self, quantity: str | Iterable[str], statistic: str = "mean", *,
              by: str | Iterable[str] = (), x: str | None = None,

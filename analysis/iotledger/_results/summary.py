@@ -141,14 +141,14 @@ standard error is the jackknife's over the repetitions, which are independent. I
 from __future__ import annotations
 
 from pathlib import Path
-from typing import IO, Any, Iterator
+from typing import IO, Any, Collection, Iterator
 
 import numpy as np
 import pandas as pd
 
 from .._base.interrupts import undisguised
 from .._base.points import cells
-from .._base.quantities import COLUMNS, Quantity, describe
+from .._base.quantities import COLUMNS, Quantity, describe, half_width, percentile
 from .._store.idle_samples import SAMPLES, Repeated
 from .._store.records import INFIX
 from .._store.whole import Moments
@@ -203,6 +203,14 @@ def of_runs(tables: Tables) -> pd.DataFrame:
         rows += [{"point": int(point), "run": int(run), "quantity": name, "unit": unit, **statistics}
                  for run, statistics in found.items()]
     return pd.DataFrame(rows, columns=["point", "run", "quantity", "unit", *COLUMNS])
+
+
+def percentile_of(tables: Tables, names: Collection[str], share: float) -> dict[tuple[int, str], tuple[float, float]]:
+    """Any percentile of some quantities over all repetitions, by point and name, with the `half_width` of the runs'."""
+    return {(int(quantity.point), quantity.name): (
+        percentile(np.sort(kept), share),
+        half_width([percentile(np.sort(kept[runs == run]), share) for run in np.unique(runs)]))
+        for quantity, kept, runs, _ in _measured(tables) if quantity.name in names and len(kept)}
 
 
 def write(summary: pd.DataFrame, path: Path | IO[str]) -> None:

@@ -20,6 +20,7 @@ from .._parts import listeners
 from .._parts.listeners import Trace
 from .._parts.values import Duration, seconds
 from .._parts.world import Controls
+from .._results import conditions
 from .._results.merge import TABLES
 from .._results.result import Result
 from .._store import folders, manifest
@@ -92,6 +93,7 @@ class Simulation(Controls):
             raise ValueError(f"run: expected a whole number from 1, got '{run}'")
         traces = Traces.chosen(pcap, netanim, messages, export_blocks)
         traces.check(scenario)
+        conditions.refuse_errors(scenario)
         point = scenario.at_point({})
         resolved = point.to_yaml()
         self._inputs = inputs = Inputs(resolved, is_single=True)

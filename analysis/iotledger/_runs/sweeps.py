@@ -32,7 +32,7 @@ from .._base.points import Point, expand
 from .._base.progress import Progress, Silent, TimeLeft, for_caller
 from .._base.text import noun
 from .._base.traces import Traces
-from .._results import merge
+from .._results import conditions, merge
 from .._store import folders, manifest
 from .._store.inputs import UP, Inputs, add_modules
 from . import executors
@@ -111,6 +111,7 @@ def make_plan(scenario: Any, out: str | Path,
             if nothing here writes the format of the merged tables; what a module of the user's raises
     """
     traces.check(scenario)
+    conditions.refuse_errors(scenario)
     merge.wants_parquet(scenario.to_yaml())
     written = (*scenario.written, *(axis.key for axis in scenario.axes))
     lines = tuple(scenario.warnings)
@@ -191,13 +192,13 @@ def _in_order(points: Sequence[Point]) -> list[Point]:
 
 
 def execute(plan: Plan, jobs: int | None = None, executor: Any = None, progress: Progress | None = None,
-            replace: bool = False, answer: Callable[[Tables], None] | None = None) -> Tables:
+            replace: bool = False, answer: Callable[..., None] | None = None) -> Tables:
     """Makes the runs of a plan that are not there yet, then writes the merged files.
 
     @param jobs processes at a time on this machine; without one, a process per core
     @param executor as `sweep` has it
     @param replace whether results of another scenario may go; those of its runs that fit are kept
-    @param answer called with the merged tables as soon as they are summed up, before there are a report and plots
+    @param answer as `merge.publish` has it
     @return the merged tables
     @throws OtherResults if there are such and they may not, SweepError, SweepInterrupted, OSError if
             the output folder cannot be written, or holds files of others in the place of results;
@@ -332,7 +333,7 @@ def _run_all(tasks: Sequence[Task], costs: Mapping[Task, float], jobs: int, exec
 def _load_report() -> None:
     """Has another thread load what sums the runs up, once: it takes half a second, which the last runs hide."""
     def load() -> None:
-        from .._results import report  # noqa: F401
+        from .._results import answer, report  # noqa: F401
 
     threading.Thread(target=load).start()
 

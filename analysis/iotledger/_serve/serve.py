@@ -16,7 +16,7 @@ import sys
 import time
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Callable, Iterator, Mapping, Sequence
+from typing import Any, Callable, Iterator, Mapping, Sequence
 
 from .. import _core
 from .._base.interrupts import SIGNALS
@@ -33,9 +33,6 @@ from . import serve_files
 from .serve_address import ALLOW, LOOPBACK, Address
 from .serve_sockets import Sockets
 from .serving import Limits, Serving
-
-if TYPE_CHECKING:
-    from .._subjects.tables import Tables
 
 USUAL_PORTS = {"mqtt": 1883, "mqtts": 8883, "fabric": 7051}  # IANA; Fabric's core.yaml
 # Events that are shown as they happen.
@@ -101,7 +98,7 @@ def choose_folder(name: str) -> Path:
 
 
 def serve(point: _core.Scenario, wishes: Wishes, out: Path, replace: bool, traces: Traces,
-          answer: Callable[[Tables], None]) -> Mapping[str, Any]:
+          answer: Callable[..., None]) -> Mapping[str, Any]:
     """Serves a scenario without a sweep until it ends or a signal comes, and writes the results.
 
     @param answer as `sweeps.execute` has it @return the run's manifest

@@ -17,7 +17,7 @@ from typing import Any, Mapping, Sequence
 
 import yaml
 
-from .._base.points import yaml_text
+from .._base.points import ASKING_LINES, yaml_text
 from .._base.traces import Traces
 from . import manifest, relocation, stored
 from .inputs import RECORDING, Inputs
@@ -99,6 +99,7 @@ def with_older_defaults(folder: Path, scenario: Any) -> tuple[Any, Pairs]:
         text = (folder / "scenario.yaml").read_text(encoding="utf-8") if changed else ""
         text = relocation.resolve(text, folder, inputs.of(inputs.scenario_yaml), {})
         if text and stored.read_today(text) is not None:
+            text = ASKING_LINES.sub("", text) + "".join(ASKING_LINES.findall(scenario.to_yaml()))
             older = type(scenario).parse(text, str(folder / "scenario.yaml"))
             older.set(stored.FORMAT, scenario.get(stored.FORMAT))
             return older, changed

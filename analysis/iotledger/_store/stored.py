@@ -15,7 +15,7 @@ from dataclasses import dataclass, field
 from functools import lru_cache
 from typing import Any, Collection, Iterator, Mapping
 
-from .._base.points import yaml_text, yaml_value
+from .._base.points import ASKING, yaml_text, yaml_value
 
 FORMAT = "results.format"  # of the merged tables: it changes no run
 RULES = "platform.gateways.topics"  # earlier releases left them out of a sweep's scenario; its runs have them
@@ -56,7 +56,7 @@ def compare(there: Mapping[str, Any], written: Collection[str] | None, here: str
 
 def _differing(there: Any, here: Mapping[str, Any]) -> list[str]:
     there = dict(there)
-    return [key for key in {**there, **here} if key != FORMAT and there.get(key) != here.get(key)]
+    return [key for key in {**there, **here} if key not in (FORMAT, *ASKING) and there.get(key) != here.get(key)]
 
 
 @lru_cache(maxsize=64)

@@ -58,6 +58,9 @@ class Balance(Subject):
         if waiting := tables.balance.loc[is_pending(tables.balance), "count"].sum():
             yield Card("messages still in flight", f"{waiting:,}", waiting > MANY * tables.balance["count"].sum())
 
+    def warnings(self, tables: Tables) -> Iterator[str]:
+        return _in_flight(tables)
+
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
         """Prints the balance, unless every message has arrived."""
         if tables.balance["outcome"].isin((LOST, IN_FLIGHT)).any():

@@ -95,11 +95,8 @@ def _how(activity: Activity, ends: pd.DataFrame) -> list[str]:
             for end, code in zip(outcome, codes[0] if codes else [""] * len(ends))]
 
 
-def rows_of(tables: Tables, most: int) -> list[list[str]]:
-    """A row of cells for each kind of failure at each point: the swept values, what failed, how, whom it hit, how often.
-
-    @param most rows, the most frequent first
-    """
+def kinds_of(tables: Tables) -> list[tuple[int, int, str, str, Any]]:
+    """Each kind of failure at each point, the most frequent first: count, point, what failed, how, affected nodes."""
     found = list(balance.failures(tables))
     balanced = set(tables.balance[["point", "run", "group"]].itertuples(index=False, name=None))
     for told in (activity for activity in tables.activities if activity.succeeded):
@@ -109,12 +106,19 @@ def rows_of(tables: Tables, most: int) -> list[list[str]]:
             bad = bad.loc[[(*run, told.balance_group(flow)) not in balanced for run in zip(bad["point"], bad["run"])]]
             for (point, how), own in bad.groupby(["point", pd.Series(_how(told, bad), bad.index, dtype=object)]):
                 found.append((int(own["count"].sum()), int(point), told.label(flow), how, own["whom"].unique()))
-    found.sort(key=lambda row: (-row[0], *row[1:4]))
+    return sorted(found, key=lambda row: (-row[0], *row[1:4]))
+
+
+def rows_of(tables: Tables, most: int) -> list[list[str]]:
+    """A row of cells for each kind of failure at each point: the swept values, what failed, how, whom it hit, how often.
+
+    @param most rows, the most frequent first
+    """
     organizations: dict[int, Mapping[str, str]] = {}
     rows = []
-    for count, point, kind, how, whom in found[:most]:
+    for count, point, kind, how, whom in kinds_of(tables)[:most]:
         if point not in organizations:
-            organizations[point] = _organizations(tables, point)
+            organizations[point] = organizations_of(tables, point)
         rows.append([*tables.values[point], kind, how, name_all(whom, organizations[point]), f"{count:,}"])
     return rows
 
@@ -131,7 +135,7 @@ def name_all(names: Any, organizations: Mapping[str, str]) -> str:
             + (f" of {own.pop()}" if len(own) == 1 and None not in own and len(set(organizations.values())) > 1 else ""))
 
 
-def _organizations(tables: Tables, number: int) -> dict[str, str]:
+def organizations_of(tables: Tables, number: int) -> dict[str, str]:
     """The organisation of each client, application and provider at a point, as the simulator spreads them."""
     point = next(point for point in tables.points if point.number == number)
     path = Path(tables.folder, point.folder, "scenario.yaml")

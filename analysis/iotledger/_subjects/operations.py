@@ -31,6 +31,8 @@ MEANINGS = {  # of operations, below the terminal's table; doc/protocols.rst has
     "datasend": "a device encrypts data with a verified key, and sends it to another device",
     "topic-send": "a device encrypts data with a verified key, and sends it to a topic's subscribers",
 }
+SPOKEN = {"register": "registration", "topic-register": "topic registration", "topic-subscribe": "subscription",
+          "pubcheck": "key verification", "datasend": "sending data", "topic-send": "sending to a topic"}
 # In the order in which tables show them, and the stages of their latency.
 OPERATIONS = ("register", "topic-register", "topic-subscribe", "pubcheck", "datasend", "topic-send")
 PARTS = ("keygen", "crypto", "network", "broker", "device")
@@ -64,6 +66,9 @@ class Operations(Activity):
 
     def label(self, flow: str) -> str:
         return flow
+
+    def spoken(self, flow: str) -> str:
+        return SPOKEN.get(flow, flow)
 
     def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series]:
         return {part: rows[f"{part}_s"] for part in PARTS}

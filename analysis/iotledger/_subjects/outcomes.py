@@ -87,6 +87,10 @@ class Activity(Subject):
         """What a condition calls a flow."""
         return flow if self.group else self.prefix
 
+    def spoken(self, flow: str) -> str:
+        """What the answer calls a flow. @param flow as a condition calls it"""
+        return flow
+
     def balance_group(self, flow: str) -> str:
         """The group of the message balance that has the messages of a flow, if any."""
         return flow if self.are_messages else ""

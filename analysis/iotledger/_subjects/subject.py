@@ -63,6 +63,10 @@ class Subject:
         """The numbers at the top of the report."""
         return iter(())
 
+    def warnings(self, tables: Tables) -> Iterator[str]:
+        """What a reader of the answer has to know, as its figures would mislead otherwise."""
+        return iter(())
+
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
         """Prints its tables in the terminal."""
 

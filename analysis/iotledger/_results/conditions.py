@@ -1,24 +1,30 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What has to hold in a search: `p95 latency < 1s and loss < 1%`."""
+"""The conditions of `find` and `require`, such as `p95 latency < 1s and loss < 1%`, and the quantities of `answer`.
+
+They are checked before anything runs, so this module loads no large library.
+"""
 
 from __future__ import annotations
 
+import difflib
 import math
 import operator
 import re
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, NamedTuple, Sequence
+from typing import TYPE_CHECKING, Any, Mapping, NamedTuple, Protocol, Sequence, TypeVar
 
-from .._base.points import parse_quantity
+from .._base.described import EVENTS
+from .._base.points import parse_quantity, yaml_value
 from .._base.text import human, percent
 
 if TYPE_CHECKING:
     import pandas as pd
 
     from .._subjects.load import Use
-    from .limit_outcome import Flow, Outcome
+    from .._subjects.outcomes import Activity
+    from .outcome import Flow, Outcome
 
 SIGNS = {"<=": operator.le, "≤": operator.le, ">=": operator.ge, "≥": operator.ge, "<": operator.lt, ">": operator.gt,
          "==": operator.le, "=": operator.le}  # the last two only with 0
@@ -32,12 +38,41 @@ SYNONYMS = {"failures": "loss", "failure": "loss", "failed": "loss", "lost": "lo
             "delay": "latency", "delivery": "success", "delivered": "success", "tps": "throughput", "core": "cpu",
             "cores": "cpu", "links": "link", "use": "cpu", "utilisation": "cpu", "utilization": "cpu"}
 USED = {"cpu": ("cpu",), "link": ("sending", "receiving", "trunk"), "disk": ("disk",)}
+COUNTS = re.compile(r"(?i)(balance|outage|failover|handshake)\..*(lost|delivered|failed)")  # of the summary; no shares
+OF_EVENTS = "events"  # as in `forked events`: how many a run has
+STAGE, CAUSE, ATTACKS = "slowest stage", "cause of loss", "successful attacks"  # only in `answer`: they name something
+NAMING = re.compile(rf"(?i)(?:the )?(?:main )?({STAGE}|{CAUSE}|{ATTACKS})(?: of (.+))?")
+NO_CONDITION = "none"  # as the value of `require`
 FILLERS = ("of", "the", "rate", "ratio", "usage")
 EXAMPLE = "such as 'p95 latency < 1s and loss < 1%'"
 UNANSWERED = 0.05  # from this share on a mean counts as endless, as a 95th percentile does
 BEYOND = 20  # operations beyond a percentile, or failed ones at the allowed share, that a trial needs
 # The share of operations that a trial resolves at least, and in place of a single one, which only a full run can show.
 WIDEST_TAIL, EXTREME_TAIL = 0.01, 0.001
+
+
+class _HasName(Protocol):
+    """A flow, of one run or of a whole result."""
+
+    @property
+    def name(self) -> str:
+        """What a condition calls it."""
+
+    @property
+    def activity(self) -> Activity:
+        """Its table."""
+
+
+AnyFlow = TypeVar("AnyFlow", bound=_HasName)
+
+
+class Term(NamedTuple):
+    """A quantity as somebody names it. The fields are those of `Clause`."""
+
+    text: str
+    statistic: str
+    subject: str
+    quantity: str
 
 
 @dataclass(frozen=True)
@@ -57,6 +92,11 @@ class Clause:
         """Whether it bounds its quantity from above."""
         return SIGNS[self.sign] in (operator.lt, operator.le)
 
+    @property
+    def is_share(self) -> bool:
+        """Whether its quantity is a share of something."""
+        return self.quantity in QUANTITIES and self.unit == "1"
+
     def holds(self, value: float) -> bool:
         """Whether a measured value keeps it."""
         return bool(SIGNS[self.sign](value, self.bound))
@@ -67,7 +107,7 @@ class Clause:
             return "endless" if value > 0 else "none"
         if self.quantity == "throughput":
             return f"{human(value, '')}/s"
-        return percent(value) if self.quantity in QUANTITIES and self.unit == "1" else human(value, self.unit)
+        return percent(value) if self.is_share else human(value, self.unit)
 
 
 class Demand(NamedTuple):
@@ -112,18 +152,8 @@ def _parse_clause(text: str) -> Clause:
     match = CLAUSE.fullmatch(text)
     if not match or not match[1].strip():
         raise ValueError(f"condition: expected a quantity, < or >, and a value, {EXAMPLE}; got '{text}'")
-    statistic, words = "", []
-    for word in re.sub(r"[()]", " ", match[1]).split():
-        if word.lower() in STATISTICS or PERCENTILE.fullmatch(word.lower()):
-            statistic = STATISTICS.get(word.lower(), word.lower())
-        elif word.lower() not in FILLERS:
-            words.append(word)
-    if len(words) > 1 and words[-1].lower() in ("use", "utilisation", "utilization") and _known(words[-2]):
-        words.pop()
-    if len(words) == 2 and _known(words[0]) and not _known(words[1]):  # latency of create
-        words.reverse()
-    subject, _, quantity = ".".join(words or ["latency"]).rpartition(".")  # p95 < 1s
-    quantity = _known(quantity) or quantity
+    term = _parse_term(match[1])
+    quantity = term.quantity if term else ""
     unit = QUANTITIES.get(quantity)
     bound = parse_quantity(re.sub(r"(?i)\s*(tps|/\s*s)$", "", match[3].strip()) if unit == "1/s" else match[3])
     if bound is None or (unit and bound[0] != 0 and (
@@ -133,10 +163,91 @@ def _parse_clause(text: str) -> Clause:
         raise ValueError(f"condition: {match[1].strip()}: expected a value such as {example}, got '{match[3].strip()}'")
     if match[2] in ("=", "==") and bound[0] != 0:
         raise ValueError(f"condition: {match[1].strip()}: expected < or >; only 0 can be met exactly")
-    if len(words) > 2 or (statistic not in ("", "mean") and unit and quantity not in ("latency", "memory")
-                          and (statistic, quantity in USED) != ("max", True)):
+    if not term:
         raise ValueError(f"condition: expected a clause {EXAMPLE}; got '{text}'")
-    return Clause(" ".join(match[1].split()), statistic, subject, quantity, match[2], bound[0], unit or bound[1] or "1")
+    return Clause(*term, match[2], bound[0], unit or bound[1] or "1")
+
+
+def _parse_term(text: str) -> Term | None:
+    statistic, words = "", []
+    for word in re.sub(r"[()]", " ", text).split():
+        if word.lower() in STATISTICS or PERCENTILE.fullmatch(word.lower()):
+            statistic = STATISTICS.get(word.lower(), word.lower())
+        elif word.lower() not in FILLERS:
+            words.append(word)
+    if len(words) > 1 and words[-1].lower() in ("use", "utilisation", "utilization") and _known(words[-2]):
+        words.pop()
+    if len(words) > 1 and _known(words[0]) and not _known(words[-1]) and words[-1] != OF_EVENTS:  # latency of create
+        words.append(words.pop(0))
+    if len(words) > 2 and any(_known(word) or word[0].isdigit() for word in words[:-1]):  # else a label with spaces
+        return None
+    name = f"{' '.join(words[:-1])}.{words[-1]}".removeprefix(".") if words else "latency"  # p95 < 1s
+    subject, _, quantity = name.rpartition(".")
+    quantity = quantity if COUNTS.fullmatch(name) else _known(quantity) or quantity
+    if (statistic not in ("", "mean") and quantity in QUANTITIES and quantity not in ("latency", "memory")
+            and (statistic, quantity in USED) != ("max", True)):
+        return None
+    return Term(" ".join(text.split()), statistic, subject, quantity)
+
+
+def parse_term(text: str) -> Term:
+    """Reads an entry of `answer`. @throws ValueError that says what was expected"""
+    text = " ".join(text.split())
+    if naming := NAMING.fullmatch(text):
+        return Term(text, "", naming[2] or "", naming[1].lower())
+    term = _parse_term(text) if text and not CLAUSE.fullmatch(text) and not re.search(r"(?i),|\band\b", text) else None
+    if not term:
+        raise ValueError(f"expected one quantity, such as 'p95 latency', 'loss' or 'broker cpu'; got '{text}'")
+    return term
+
+
+def terms_of(scenario: Mapping[str, Any]) -> list[str]:
+    """The entries of a resolved scenario's `answer`."""
+    return [str(entry) for entry in scenario.get("answer") or ()]
+
+
+def requirement_of(scenario: Mapping[str, Any]) -> str:
+    """The condition of a resolved scenario's `require`; empty if it has none."""
+    text = " ".join(str(scenario.get("require", "")).split())
+    return "" if text == NO_CONDITION else text
+
+
+def check(scenario: Any) -> list[str]:
+    """What is wrong with the keys `answer` and `require`, as far as that is known before a run: a line for each error.
+
+    @param scenario a `Scenario`, or the compiled one
+    """
+    tree = yaml_value(scenario.to_yaml()) or {}
+    requirement = requirement_of(tree)
+    errors = []
+    for key, text in [*(("answer", own) for own in terms_of(tree)), *([("require", requirement)] * bool(requirement))]:
+        try:
+            for term in [parse_term(text)] if key == "answer" else parse(text):
+                _check_name(term, "devices" in tree)
+        except ValueError as error:
+            place = getattr(scenario, "core", scenario).locate(key)
+            errors.append(f"{place}: {key}: {str(error).removeprefix('condition: ')}")
+    return errors
+
+
+def refuse_errors(scenario: Any) -> None:
+    """Raises the first error that `check` finds, as a ScenarioError."""
+    for error in check(scenario):
+        from .._core import ScenarioError
+
+        raise ScenarioError(error)
+
+
+def _check_name(term: Term | Clause, has_programs: bool) -> None:
+    """Refuses a misspelled name. @param has_programs whether plug-ins may record quantities of any name"""
+    if has_programs or term.quantity in (*QUANTITIES, STAGE, CAUSE, ATTACKS) or COUNTS.fullmatch(
+            f"{term.subject}.{term.quantity}"):
+        return
+    if term.quantity == OF_EVENTS and term.subject not in EVENTS:
+        near = "".join(f"; did you mean '{own}'?" for own in difflib.get_close_matches(term.subject, list(EVENTS), 1))
+        raise ValueError(f"expected the name of an event before 'events', got '{term.subject}'{near}")
+    for near in difflib.get_close_matches(term.quantity.lower(), list(QUANTITIES), 1, 0.8):
+        raise ValueError(f"expected a quantity, got '{term.quantity}'; did you mean '{near}'?")
 
 
 def _known(word: str) -> str:
@@ -147,23 +258,25 @@ def _known(word: str) -> str:
 def measure(clause: Clause, outcome: Outcome, clauses: Sequence[Clause]) -> float:
     """The worst value of a clause's quantity in a run. @throws ValueError if the scenario has no such quantity"""
     quantity, subject = clause.quantity, clause.subject.lower()
-    flows = ([flow for flow in outcome.flows if subject == flow.name.lower()] or
-             [flow for flow in outcome.flows
-              if re.sub(r"\.(publish|message)$", "", subject) in (flow.name.lower(), flow.activity.name)])
-    flows = flows if subject else outcome.main
+    flows = named(outcome.flows, subject) if subject else outcome.main
     values: list[float] = []
     if quantity in USED:
         values = [use.peak if clause.statistic == "max" else use.busy for use in used_by(clause, outcome)]
     elif quantity == "latency":
         counts_lost = not any(own.quantity in ("loss", "success") for own in clauses)
         values = [_latency(flow, clause.statistic, counts_lost) for flow in flows]
+        if clause.statistic == "max":  # the slowest may not be among the rows that were kept
+            values = [max(value, outcome.slowest(flow)) if flow.share < 1 else value
+                      for value, flow in zip(values, flows)]
     elif quantity in ("loss", "success"):
         has_traffic = subject == "publisher" or any(flow.name in ("telemetry", "publisher") for flow in flows)
         losses = [*outcome.losses(flows, subject), *(outcome.entry_losses if has_traffic else ())]
         values = [loss if quantity == "loss" else 1 - loss for loss in losses]
     elif quantity == "throughput":
         values = [flow.throughput for flow in flows]
-    else:
+    elif quantity == OF_EVENTS and subject in EVENTS:
+        values = [float(event_counts(outcome.tables.events, subject).sum())]
+    if not values and (subject or quantity not in QUANTITIES or quantity == "memory"):  # also reconnect.success
         values = _from_summary(clause, outcome)
     if not values:
         names = ([use.role for use in outcome.uses if use.kind in USED[quantity]] if quantity in USED else
@@ -175,11 +288,33 @@ def measure(clause: Clause, outcome: Outcome, clauses: Sequence[Clause]) -> floa
     return max(values) if clause.is_upper else min(values)
 
 
+def named(flows: Sequence[AnyFlow], subject: str) -> list[AnyFlow]:
+    """The flows that a subject in lower case stands for: one by its name, or all of a table."""
+    return ([flow for flow in flows if subject == flow.name.lower()] or
+            [flow for flow in flows
+             if re.sub(r"\.(publish|message)$", "", subject) in (flow.name.lower(), flow.activity.name)])
+
+
+def event_counts(events: pd.DataFrame, name: str) -> pd.Series[float]:
+    """What each row of an event counts for: its field `count`, or else 1."""
+    return events.loc[events["event"] == name, "count"].astype(float).fillna(1.0)
+
+
 def used_by(clause: Clause, outcome: Outcome) -> list[Use]:
     """What a clause on the use of cores, links or disks is of, the fullest first."""
-    subject = clause.subject.lower()
-    return [use for use in outcome.uses if use.kind in USED[clause.quantity]
+    return among(outcome.uses, clause)
+
+
+def among(uses: Sequence[Use], term: Term | Clause) -> list[Use]:
+    """Those of some uses that a term names."""
+    subject = term.subject.lower()
+    return [use for use in uses if use.kind in USED[term.quantity]
             and (not subject or subject in (use.role.lower(), f"{use.role.lower()}s", use.node.lower()))]
+
+
+def is_named(name: str, term: Term | Clause) -> bool:
+    """Whether a term is the end of a name in the summary."""
+    return f".{name}".lower().endswith(f".{term.subject}.{term.quantity}".replace("..", ".").lower())
 
 
 def _latency(flow: Flow, statistic: str, counts_lost: bool) -> float:
@@ -204,8 +339,9 @@ def _statistic(times: pd.Series[float], statistic: str) -> float:
 
 
 def _from_summary(clause: Clause, outcome: Outcome) -> list[float]:
-    end = f".{clause.subject}.{clause.quantity}".replace("..", ".").lower()
-    rows = outcome.summary[[f".{name}".lower().endswith(end) for name in outcome.summary.index]]
+    rows = outcome.summary.loc[[is_named(name, clause) for name in outcome.summary.index]]
+    if rows.empty:
+        return []
     statistic = clause.statistic or ("max" if clause.quantity == "memory" else "mean")
     if statistic not in rows:
         raise ValueError(f"condition: {clause.text}: expected mean, min, p50, p95, p99 or max, got '{statistic}'")

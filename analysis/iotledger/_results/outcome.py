@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What a try has shown: its flows of operations, whether their queues grow, and what they used."""
+"""What a run has shown: its flows of operations, whether their queues grow, and what they used."""
 
 from __future__ import annotations
 
@@ -13,13 +13,12 @@ from typing import Iterator, Sequence
 import numpy as np
 import pandas as pd
 
-from .._results import summary
 from .._store.measures import OK, is_pending
 from .._subjects.tables import Tables
 from .._subjects import balance, load
 from .._subjects.outcomes import Activity
 from .._subjects.publishes import ACKS
-from . import limit_backlog
+from . import backlog as backlogs, summary
 
 SETTLING = 0.2  # of a flow's time, in which its queues fill
 GROWING = 0.01  # [s/s] by which latency rises if a queue gets 1 % more than it serves
@@ -93,7 +92,7 @@ def _without_pending(rows: pd.DataFrame) -> pd.DataFrame:
 
 
 class Outcome:
-    """The tables of one run, as a search reads them."""
+    """The tables of one run, as a condition reads them."""
 
     def __init__(self, tables: Tables, fatal: float = math.inf, tail: float = 0.0, publishers: Sequence[int] = ()):
         """@param fatal growth of latency [s/s] that counts although it is below GROWING, as this run was shortened
@@ -153,7 +152,7 @@ class Outcome:
         spans = [flow.span for flow in self.main if flow.span[1] > flow.span[0]] or [(0.0, rows["time_s"].max())]
         idle = max(*(end for _, end in spans), *(flow.end for flow in self.flows), 0.0)
         for begin, end in spans:
-            span = pd.DataFrame({"begin": [begin], "end": [end], "idle": [idle]}, [1])
+            span = pd.DataFrame({"begin": [begin], "end": [end], "idle": [idle]}, [rows["run"].max()])
             for use in load.uses(rows, span) if end > begin else ():
                 known = found.setdefault((use.kind, use.role), use)
                 found[use.kind, use.role] = max(known, use, key=lambda own: (own.busy, own.wait))
@@ -181,6 +180,11 @@ class Outcome:
         """By quantity."""
         return summary.summarise(self.tables).set_index("quantity")
 
+    def slowest(self, flow: Flow) -> float:
+        """The maximum latency of all successes of a flow [s], also if only a part of its rows was kept."""
+        name = flow.rows[flow.activity.group].iloc[0] if flow.activity.group else ""
+        return float(self.summary["max"].get(f"{flow.activity.prefix.format(name)}.latency", 0.0))
+
     @cached_property
     def sent(self) -> float:
         """The least share of the rate that was asked for that a round's clients sent."""
@@ -196,14 +200,14 @@ class Outcome:
         return growth or (self.backlog.growth if self.backlog else 0.0)
 
     @cached_property
-    def backlog(self) -> limit_backlog.Backlog | None:
+    def backlog(self) -> backlogs.Backlog | None:
         """The worst of any group of publishers, if one grows or is old."""
         tables = self.tables
         groups = [*(("telemetry", rows) for rows in self._by_entry(tables.telemetry)),
                   *(("deliveries", rows) for name, rows in tables.deliveries.groupby("group") if name != "attacker")]
-        found = [limit_backlog.of_rows(rows, tables.shares.get(table, 1.0), tables.resources["time_s"].max(), SETTLING,
-                                       self._tail) for table, rows in groups]
-        return max(filter(None, (*found, *limit_backlog.without_subscriber(tables))), default=None)
+        found = [backlogs.of_rows(rows, tables.shares.get(table, 1.0), tables.resources["time_s"].max(), SETTLING,
+                                  self._tail) for table, rows in groups]
+        return max(filter(None, (*found, *backlogs.without_subscriber(tables))), default=None)
 
     @property
     def answered(self) -> float:

@@ -1,0 +1,172 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The answer of a result: its question, the figures that answer it, and whether it meets its requirement."""
+
+from __future__ import annotations
+
+import math
+import weakref
+from dataclasses import dataclass, field
+from typing import Any, Mapping, Sequence
+
+import pandas as pd
+
+from .._base.points import ASKING
+from .._base.text import listed, noun, percent
+from .._figures.report_page import Table
+from .._subjects import failures, load
+from .._subjects.tables import Tables
+from . import answer_sentences, answer_table, conditions, gate, terminal
+from .answer_figures import Figure, Reader
+from .answer_sentences import Places
+from .conditions import check
+
+__all__ = ["Answer", "Figure", "check", "of"]
+
+WITH_FAULTS = (conditions.ATTACKS, "loss", "mean latency", "p95 latency")  # what is chosen without `answer`
+WITHOUT_FAULTS = ("mean latency", "throughput", "p95 latency")
+WITHOUT_LATENCY = ("loss", "cpu")
+MOST_FAILURES = 10  # kinds that are listed
+
+_made: weakref.WeakKeyDictionary[Tables, tuple[list[Any], Answer]] = weakref.WeakKeyDictionary()
+
+
+@dataclass(frozen=True)
+class Answer:
+    """What a result says about its scenario's question. `print(answer)` shows it as the command does.
+
+        answer = il.run("telemetry").answer
+        print(answer.sentences, answer.figures[0].values)
+
+    Points are numbered from 1, and values are in base units.
+    """
+
+    question: str
+    """The scenario's, or else one that the figures answer."""
+    figures: Sequence[Figure] = field(repr=False)
+    """What the key `answer` names, the main one first."""
+    sentences: Sequence[str]
+    """The answer in one or two sentences."""
+    table: Table = field(repr=False)
+    """The figures as text: `head` and `rows`."""
+    bottleneck: str
+    """The busiest core, link or disk, and whether it is saturated."""
+    failures: Sequence[str]
+    """A line for each kind of failure, the most frequent first."""
+    requirement: str
+    """The condition of the key `require`; empty without one."""
+    passed: dict[int, bool]
+    """Whether each point meets the requirement; empty without one."""
+    warnings: Sequence[str] = ()
+    """What the figures leave out, such as messages that were still in flight."""
+    checks: Mapping[int, Sequence[gate.Check]] = field(default_factory=dict, repr=False)
+    """The measured value of each clause of the requirement, by point."""
+    verdicts: Table | None = field(default=None, repr=False)
+    """The same as text."""
+    points: Mapping[int, Mapping[str, str]] = field(default_factory=dict, repr=False)
+    """The swept values of each point, by key."""
+    repetitions: int = 1
+    """Runs of each point."""
+
+    def to_dict(self) -> dict[str, Any]:
+        """What `run --json` prints of the answer. A number that is not finite is None."""
+        return {
+            "question": self.question, "answer": list(self.sentences), "bottleneck": self.bottleneck,
+            "failures": list(self.failures), "warnings": list(self.warnings), "repetitions": self.repetitions,
+            "requirement": self.requirement or None, "passed": all(self.passed.values()) if self.passed else None,
+            "points": [{
+                "point": point, "values": dict(values), "passed": self.passed.get(point),
+                "figures": [{"label": own.label, "quantity": own.quantity or None, "statistic": own.statistic,
+                             "unit": own.unit, "value": own.values.get(point), "ci95": own.ci95.get(point),
+                             "name": own.names.get(point)} for own in self.figures],
+                "checks": [{"label": own.clause.text, "sign": own.clause.sign, "bound": own.clause.bound,
+                            "unit": own.clause.unit, "value": own.value if math.isfinite(own.value) else None,
+                            "run": own.run, "passed": own.passed} for own in self.checks.get(point, ())],
+            } for point, values in self.points.items()]}
+
+    def __str__(self) -> str:
+        return "\n".join(terminal.lines(self))
+
+
+def of(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) -> Answer:
+    """The answer in some tables. The terminal and the report get the same one. @param scenario resolved"""
+    asked = [scenario.get(key) for key in ASKING]
+    if tables not in _made or _made[tables][0] != asked:
+        _made[tables] = asked, _make(tables, summary, scenario)
+    return _made[tables][1]
+
+
+def _make(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) -> Answer:
+    runs, places = gate.Runs(tables, scenario), Places(tables)
+    reader = Reader(runs, summary)
+    named = {text: reader.read(conditions.parse_term(text)) for text in conditions.terms_of(scenario)}
+    entries = [own for own in named.values() if own] or _choose(reader, scenario, tables)
+    sentences = answer_sentences.write(entries, places)
+    if len(broken := failures.find(tables)) == len(tables.points):
+        where = f" at any point; with {places.one(min(broken))}" if len(broken) > 1 else ""
+        sentences = [f"Nothing succeeded{where}: {broken[min(broken)]}.", *sentences[:1]]
+    figures = [own for entry in entries for own in entry]
+    if figures and len(tables.points) > 1:
+        main = answer_sentences.lead(entries[0])
+        figures.sort(key=lambda own: own is not main)
+    requirement = conditions.requirement_of(scenario)
+    checks = gate.judge(runs, requirement) if requirement else {}
+    warnings = [*(f"answer: this result has no '{text}'" for text, own in named.items() if not own),
+                *dict.fromkeys(f"require: {own.error}" for every in checks.values() for own in every if own.error),
+                *(line for subject in tables.subjects for line in subject.warnings(tables))]
+    if any(own.quantity.startswith("energy.") for own in figures):
+        warnings += [line for activity in tables.activities for line in activity.energy_notes(tables)]
+    return Answer(
+        " ".join(str(scenario.get("question", "")).split()) or _ask(entries, tables), figures,
+        sentences or ["The run had no messages, operations or transactions."], answer_table.of_figures(entries, tables),
+        _bottleneck(reader, places), _failures(reader, places, tables), requirement,
+        {point: all(own.passed for own in every) for point, every in checks.items()},
+        [*warnings, *filter(None, [tables.tell_shares()])], checks,
+        answer_table.of_checks(checks, tables) if checks else None,
+        {point.number: dict(point.values) for point in tables.points}, max(map(len, runs.numbers.values())))
+
+
+def _choose(reader: Reader, scenario: Mapping[str, Any], tables: Tables) -> list[list[Figure]]:
+    """The figures of a scenario that names none that it has."""
+    has_faults = scenario.get("faults") or "faults" in tables.keys
+    for texts in (WITH_FAULTS if has_faults else WITHOUT_FAULTS, WITHOUT_LATENCY):
+        if found := [own for text in texts if (own := reader.read(conditions.parse_term(text), is_default=True))]:
+            return found
+    return []
+
+
+def _ask(entries: Sequence[Sequence[Figure]], tables: Tables) -> str:
+    measures = [own[0].measure for own in entries[:2]]
+    if not measures:
+        return "What happened?"
+    if len(tables.points) > 1:
+        return f"How {'do' if measures[1:] else 'does'} the {listed(measures)} depend on {listed(tables.names)}?"
+    return f"What {'are' if measures[1:] else 'is'} the {listed(measures)}?"
+
+
+def _bottleneck(reader: Reader, places: Places) -> str:
+    busiest = {point: uses[0] for point, uses in reader.uses.items() if uses and uses[0].busy > 0}
+    if not busiest:
+        return ""
+    point = max(busiest, key=lambda own: busiest[own].busy)
+    use, place = busiest[point], places.one(point)
+    if use.busy < load.FULL:
+        return f"none; the highest utilization is {percent(use.busy)}, of {use.name}"
+    others = sum(own.busy >= load.FULL for own in busiest.values()) - 1
+    more = f"; {others} more {noun(others, 'points')} {'has' if others == 1 else 'have'} one" * bool(others)
+    return f"{use.name} is busy {percent(use.busy)} of the time{place and f' with {place}'}{more}"
+
+
+def _failures(reader: Reader, places: Places, tables: Tables) -> list[str]:
+    """Each kind of failure at the point that has most of it. Counts are over that point's repetitions."""
+    kinds: dict[tuple[str, str], list[tuple[int, int, Any]]] = {}
+    for count, point, kind, how, nodes in reader.failures:
+        kinds.setdefault((kind, how), []).append((count, point, nodes))
+    lines = []
+    for (kind, how), ((count, point, nodes), *others) in list(kinds.items())[:MOST_FAILURES]:
+        more = f"; also at {len(others)} more {noun(len(others), 'points')}" * bool(others)
+        place = places.one(point)
+        whom = failures.name_all(nodes, failures.organizations_of(tables, point))
+        lines.append(f"{count:,} {kind}: {how}{place and f' ({place}{more})'}{whom and terminal.AFFECTED}{whom}")
+    return lines

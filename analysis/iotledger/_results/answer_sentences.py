@@ -1,0 +1,204 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The answer in one or two sentences, which say no more than the figures show.
+
+Two values differ only if they are written differently and their confidence intervals do not overlap.
+"""
+
+from __future__ import annotations
+
+import itertools
+from typing import Callable, Collection, Iterable, Sequence
+
+from .._base.points import parse_quantity
+from .._base.text import amount, listed, shortened
+from .._subjects.tables import Tables
+from .answer_figures import Figure
+from .conditions import ATTACKS, STAGE
+
+COUNTED = ("devices", "clients", "orderers", "organizations", "peers", "cores", "bridgedBrokers")  # as in "10 devices"
+MOST_NAMED = 3  # points, flows or groups of them in one sentence
+MOST_LETTERS = 40  # of a swept value
+
+
+def tell(figure: Figure, point: int) -> str:
+    """A value with its unit."""
+    return amount(figure.values[point], figure.unit, figure.is_share)
+
+
+class Places:
+    """Names the points of a sweep by their swept values."""
+
+    def __init__(self, tables: Tables):
+        self._names, self._values = tables.names, tables.values
+        self._texts = {point.number: list(point.values.values()) for point in tables.points}
+        self.points = list(self._texts)
+        self.axes = [axis for axis in range(len(tables.keys)) if len({own[axis] for own in self._texts.values()}) > 1]
+
+    def one(self, point: int, axes: Iterable[int] | None = None) -> str:
+        """`10 devices and delay 5ms`."""
+        return listed([self._value(point, axis) for axis in (self.axes if axes is None else axes)])
+
+    def _value(self, point: int, axis: int) -> str:
+        name, value = self._names[axis].removesuffix(".count"), shortened(self._values[point][axis], MOST_LETTERS)
+        if value.isdecimal() and value != "1" and (name in COUNTED or name != self._names[axis]):
+            return f"{value} {name}"
+        return f"{name} {value}"
+
+    def some(self, points: Collection[int]) -> str:
+        """Names exactly these points: by the fewest values that they share, or else one by one."""
+        first = min(points)
+        for length in range(1, len(self.axes) + 1):
+            for axes in itertools.combinations(self.axes, length):
+                if set(points) == {point for point, own in self._texts.items()
+                                   if all(own[axis] == self._texts[first][axis] for axis in axes)}:
+                    return self.one(first, axes)
+        for axis in self.axes:
+            chosen = {self._texts[point][axis]: point for point in sorted(points)}
+            if len(chosen) <= MOST_NAMED + 1 and set(points) == {
+                    point for point, own in self._texts.items() if own[axis] in chosen}:
+                values = [shortened(self._values[point][axis], MOST_LETTERS) for point in chosen.values()]
+                return f"{self._names[axis]} {listed(values, 'or')}"
+        return ""
+
+    def along_axis(self, points: Collection[int]) -> list[int]:
+        """Some points in the order of the only swept key; none unless its values are quantities of one unit."""
+        if len(self.axes) != 1:
+            return []
+        numbers = {point: own for point in points if (own := parse_quantity(self._texts[point][self.axes[0]]))}
+        is_numeric = len(numbers) == len(points) and len({unit for size, unit in numbers.values() if size}) == 1
+        return sorted(points, key=numbers.__getitem__) if is_numeric else []
+
+
+def lead(figures: Sequence[Figure]) -> Figure:
+    """The worst of the figures of one entry, which is the one that a condition would judge."""
+    sign = -1 if figures[0].better == "higher" else 1
+    return max(figures, key=lambda own: max(sign * value for value in own.values.values()))
+
+
+def write(entries: Sequence[Sequence[Figure]], places: Places) -> list[str]:
+    """The sentences about the first two entries of `answer`. @param entries the figures of each"""
+    if len(places.points) == 1:
+        clauses = [_of_one_point(figures, places.points[0]) for figures in entries[:MOST_NAMED]]
+        if all(len(own) == 1 and not own[0].names for own in entries[:MOST_NAMED]):
+            clauses = [listed(clauses)] if clauses else []
+    else:
+        told = [lead(own) for own in entries[:1]]
+        for figures in entries[1:2]:
+            told.append(next((own for own in figures if own.subject == told[0].subject), None) or lead(figures))
+        if len(entries) == 1:
+            told += [own for own in entries[0] if own is not told[0]][:1]
+        clauses = [_of_names(own, places) if own.names else _of_sweep(own, places) for own in told]
+    return [f"{clause[:1].upper()}{clause[1:]}." for clause in clauses[:2]]
+
+
+def _of_one_point(figures: Sequence[Figure], point: int) -> str:
+    first = lead(figures)
+    if first.names:
+        return _naming(first, point) + _share_of_stage(first, point)
+    if len(figures) == 1:
+        return f"the {first.label} is {tell(first, point)}"
+    measure = figures[0].measure
+    ordered = sorted(figures, key=lambda own: own.values[point])
+    groups = [(value, [own.subject for own in equal])
+              for value, equal in itertools.groupby(ordered, lambda own: tell(own, point))]
+    if len(groups) == 1:
+        return f"the {measure} is {groups[0][0]} for {_some(groups[0][1])}"
+    if len(groups) <= MOST_NAMED:
+        return f"the {measure} is " + listed([f"{value} for {_some(subjects)}" for value, subjects in groups])
+    return (f"the {measure} ranges from {groups[0][0]} for {_some(groups[0][1])} "
+            f"to {groups[-1][0]} for {_some(groups[-1][1])}")
+
+
+def _some(names: Sequence[str]) -> str:
+    return listed(names) if len(names) <= MOST_NAMED else f"{', '.join(names[:2])} and {len(names) - 2} more"
+
+
+def _naming(figure: Figure, point: int) -> str:
+    name = figure.names[point]
+    if figure.label == ATTACKS:
+        count = figure.values[point]
+        return (f"{listed(name.split(', '))} {'succeeds' if count == 1 else 'succeed'}" if count else
+                "no attack succeeds")
+    return "nothing is lost" if name == "none" else f"the {figure.label} is '{name}'"
+
+
+def _share_of_stage(figure: Figure, point: int) -> str:
+    total = sum(figure.parts[point].values())
+    if figure.label == ATTACKS or not total:
+        return ""
+    if figure.measure == STAGE:
+        return f", with {tell(figure, point)} of a mean of {amount(total, figure.unit)}"
+    return f", with {tell(figure, point)} of all failures"
+
+
+def _of_names(figure: Figure, places: Places) -> str:
+    """Which stage, cause or attack it is at which points."""
+    groups: dict[str, list[int]] = {}
+    for point in sorted(figure.values, key=lambda own: -figure.values[own]):
+        groups.setdefault(figure.names[point], []).append(point)
+    if figure.label == ATTACKS:
+        ordered = list(groups.values())
+        told = ordered if len(ordered) <= 2 else [ordered[0], ordered[-1]]
+    else:
+        ordered = sorted(groups.values(), key=lambda own: (figure.names[own[0]] == "none", -len(own)))
+        told = ordered[:2]
+    if len(told[0]) == len(places.points):
+        return f"{_naming(figure, told[0][0])} at every point"
+    return "; ".join(f"{_naming(figure, own[0])} {_where(own, places)}" for own in told)
+
+
+def _where(points: Sequence[int], places: Places) -> str:
+    """Names some points, or else the first of them."""
+    if name := places.some(points):
+        return f"with {name}"
+    return f"with {places.one(points[0])} and at {len(points) - 1} more point{'s' * (len(points) > 2)}"
+
+
+def _of_sweep(figure: Figure, places: Places) -> str:
+    values = figure.values
+    lacking = len(places.points) - len(values)
+    rest = f"; {lacking} of {len(places.points)} points {'has' if lacking == 1 else 'have'} no value" * bool(lacking)
+
+    def differ(one: int, other: int) -> bool:
+        halves = figure.ci95.get(one, 0.0) + figure.ci95.get(other, 0.0)
+        return tell(figure, one) != tell(figure, other) and abs(values[one] - values[other]) > halves
+
+    ordered = sorted(values, key=values.__getitem__)
+    low, high = ordered[0], ordered[-1]
+    if tell(figure, low) == tell(figure, high):
+        where = _where(ordered, places) if lacking else "at every point"
+        return f"the {figure.label} is {tell(figure, low)} {where}{rest}"
+    if not differ(low, high):
+        is_flat = not any(differ(*pair) for pair in itertools.combinations(ordered, 2))
+        return (f"the {figure.label} is {_range(figure, ordered)}; the "
+                f"{'differences are' if is_flat else 'difference between these two is'} within the 95 % confidence "
+                f"intervals{rest}")
+    if trend := _trend(figure, places.along_axis(values), differ):
+        verb, first, last = trend
+        return (f"the {figure.label} {verb} from {tell(figure, first)} with {places.one(first)} "
+                f"to {tell(figure, last)} with {places.one(last)}{rest}")
+    lows = [point for point in ordered if not differ(point, low) and (point == low or differ(point, high))]
+    highs = [point for point in reversed(ordered) if not differ(point, high) and (point == high or differ(point, low))]
+    ends = [f"{word} {_where(own, places)} ({_range(figure, own)}{_tie(figure, own)})"
+            for word, own in (("lowest", lows), ("highest", highs))]
+    return f"the {figure.label} is {', and '.join(reversed(ends) if figure.better == 'higher' else ends)}{rest}"
+
+
+def _trend(figure: Figure, points: Sequence[int], differ: Callable[[int, int], bool]) -> tuple[str, int, int] | None:
+    """The verb and both ends, if all differences along a numeric axis go the same way."""
+    if not points or not differ(points[0], points[-1]):
+        return None
+    rises = {figure.values[later] > figure.values[earlier]
+             for earlier, later in itertools.combinations(points, 2) if differ(earlier, later)}
+    return ("rises" if rises.pop() else "falls", points[0], points[-1]) if len(rises) == 1 else None
+
+
+def _range(figure: Figure, points: Sequence[int]) -> str:
+    ends = (tell(figure, choose(points, key=figure.values.__getitem__)) for choose in (min, max))
+    return " to ".join(dict.fromkeys(ends))
+
+
+def _tie(figure: Figure, points: Sequence[int]) -> str:
+    return "" if len(points) == 1 else ", a tie" if " to " in _range(figure, points) else " each"
