@@ -1,9 +1,10 @@
-# Which attacks on key verification by MQTT succeed? There are four attackers, each with a machine of its
-# own: one sends recorded data again, one makes up devices, one floods the devices with data for nobody, and
-# one has a certificate that was revoked. The sweep first runs the paper's protocol, and then adds a
-# countermeasure for each attack: data that carries the time and a nonce, and a broker that asks its clients
-# for certificates.
+# There are four attackers, each with a machine of its own: one sends recorded data again, one makes up devices,
+# one floods the devices with data for nobody, and one has a certificate that was revoked. The sweep first runs
+# the MQTT paper's protocol, and then adds a countermeasure for each attack: data that carries the time and a
+# nonce, and a broker that asks its clients for certificates.
 name: attacks
+question: Which attacks on key verification succeed, and what stops them?
+answer: [successful attacks, mean pubcheck latency]
 seed: 1
 
 network:

@@ -1,6 +1,7 @@
-# The broker of a plant dies and is back after 30 s. How many readings are lost, why, and how long does it take
-# until all sensors are heard again? What do QoS 1 and storage on disk change?
+# The broker of a plant dies and is back after 30 s. The sweep shows what QoS 1 and storage on disk change.
 name: broker-crash
+question: How many readings does a broker outage cost, and why?
+answer: [loss, cause of loss, outage.heard]
 seed: 1
 
 network:

@@ -1,6 +1,8 @@
-# What would a Caliper benchmark report of this network? The benchmark's file is used unchanged. Its workload
-# modules are JavaScript, and `modules` says what they do. For shorter rounds: --set workload.maxTxDuration=2s
+# The benchmark's file is used unchanged. Its workload modules are JavaScript, and `modules` says what they do.
+# --all prints Caliper's own table. For shorter rounds: --set workload.maxTxDuration=2s
 name: caliper
+question: What would a Caliper benchmark report of this network?
+answer: [throughput, mean latency, max latency, loss]
 seed: 1
 
 network:

@@ -1,7 +1,8 @@
-# Crystal Ball is a case study of the IoT platform's paper (section 4.3). Cameras publish to a streaming
-# server, and viewers ask for a token through the ledger. How long does a viewer wait for the first picture?
-# Does it help an attacker to read the tokens of others? What happens when a camera is revoked?
+# Crystal Ball is a case study of the IoT platform's paper (section 4.3). Cameras publish to a streaming server,
+# and viewers ask for a token through the ledger. An attacker reads the tokens of others, and a camera is revoked.
 name: crystal-ball
+question: How long does a viewer wait for the first picture, and can tokens be stolen?
+answer: [mean stream latency, token-stolen events, p95 stream latency, stream loss]
 seed: 1
 
 network: { transport: tls, link: { rate: 100Mbps, delay: 5ms } }

@@ -1,9 +1,11 @@
-# Who can harm the ledger of the IoT service platform, and who notices it? The platform's paper (section 5.5)
-# relies on Fabric against forged, replayed and unauthorised transactions, and on revocation against devices
-# that somebody has taken over. It also relies on Fabric's Raft, which survives crashes, but not orderers that
-# lie. transactions.csv shows what each client saw, events.csv what each peer refused, and the terminal sums
-# both up. doc/fabric-faults.rst (Attacks) says how each attack has to end, and why.
+# The IoT service platform's paper (section 5.5) relies on Fabric against forged, replayed and unauthorised
+# transactions, and on revocation against devices that somebody has taken over. It also relies on Fabric's Raft,
+# which survives crashes, but not orderers that lie. transactions.csv shows what each client saw, events.csv what
+# each peer refused, and --all sums both up. doc/fabric-faults.rst (Attacks) says how each attack has to end, and
+# why.
 name: fabric-attacks
+question: Do forged transactions or lying orderers get past the peers?
+answer: [forked events, rejected events, refused events]
 seed: 1
 
 network:

@@ -1,6 +1,8 @@
-# How do throughput and latency depend on the size of a block (PreferredMaxBytes)? These are figures 9, 10, 13
-# and 14 of the paper. Smaller blocks are full before the batch timeout ends, larger ones never.
+# These are figures 9, 10, 13 and 14 of the paper. Blocks with a smaller PreferredMaxBytes are full before the
+# batch timeout ends, larger ones never.
 name: fabric-batch-size
+question: How do throughput and latency depend on the size of a block?
+answer: [request throughput, mean request latency, register device throughput, mean register device latency]
 include: fabric-testbed.yaml
 
 workload:

@@ -1,6 +1,8 @@
-# How do throughput and latency depend on the batch timeout? These are figures 15 to 18 of the paper. With
-# blocks of up to 2 MB, the timeout ends every block, and each transaction waits for it.
+# These are figures 15 to 18 of the paper. With blocks of up to 2 MB, the timeout ends every block, and each
+# transaction waits for it.
 name: fabric-batch-timeout
+question: How do throughput and latency depend on the batch timeout?
+answer: [request throughput, mean request latency, register device throughput, mean register device latency]
 include: fabric-testbed.yaml
 
 workload:

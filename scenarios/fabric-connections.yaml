@@ -1,9 +1,10 @@
-# What do thousands of connections cost a ledger, and why? This is the testbed of the IoT service platform's
-# paper (figures 19 and 20). The sweep compares its clients, which hear of all blocks (fabric-network), with the
-# newer ones, which ask only for their own transaction (fabric-gateway). Without TLS, no connection has a
-# handshake.
+# This is the testbed of the IoT service platform's paper (figures 19 and 20). The sweep compares its clients,
+# which hear of all blocks (fabric-network), with the newer ones, which ask only for their own transaction
+# (fabric-gateway). Without TLS, no connection has a handshake.
 include: fabric-testbed.yaml
 name: fabric-connections
+question: What do thousands of connections cost a ledger?
+answer: [mean register device latency, register device throughput, peer memory, peer cpu]
 
 workload:
   rounds:

@@ -1,7 +1,9 @@
-# Four of five orderers die, and one of them is repaired. Does the ledger go on? It does if an
-# administrator changes Raft's consenters in time. Without the removals it stands still after the third crash, and
-# without the addition after the fourth. events.csv has each change.
+# Four of five orderers die, and one of them is repaired. An administrator changes Raft's consenters. Without the
+# removals the ledger stands still after the third crash, and without the addition after the fourth. events.csv
+# has each change.
 name: fabric-consenters
+question: Does the ledger go on if four of five orderers die and its consenters are changed in time?
+answer: [success, max block.interval, max latency]
 seed: 1
 
 network:

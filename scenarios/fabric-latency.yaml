@@ -1,7 +1,8 @@
-# What does the distance between the sites cost? The clients are at one site, the peers at another, and the
-# orderers at a third. The delays are one way; the testbed has 15 ms. A read crosses between sites twice, a write
-# at least eight times.
+# The clients are at one site, the peers at another, and the orderers at a third. The delays are one way; the
+# testbed has 15 ms. A read crosses between sites twice, a write at least eight times.
 name: fabric-latency
+question: What does the distance between the sites cost?
+answer: [mean request latency, mean query request latency, request throughput]
 include: fabric-testbed.yaml
 
 workload:

@@ -1,5 +1,7 @@
-# What do more orderers cost? A majority of them has to write a block before they agree on it.
+# A majority of the orderers has to write a block before they agree on it.
 name: fabric-orderers
+question: What do more orderers cost?
+answer: [mean request latency, request throughput, block.consensus]
 include: fabric-testbed.yaml
 
 workload:

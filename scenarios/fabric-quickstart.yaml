@@ -1,5 +1,7 @@
-# Does it work? Clients create, read and transfer assets on a ledger of two organisations.
+# Clients create, read and transfer assets on a ledger of two organisations. This shows whether the ledger works.
 name: fabric-quickstart
+question: How fast does a small ledger create, read and transfer assets?
+answer: [mean latency, success, p95 latency, throughput]
 seed: 1
 
 network:

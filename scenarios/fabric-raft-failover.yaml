@@ -1,8 +1,8 @@
-# The leading orderer stops in the middle of the run. How long does it take until blocks are committed again,
-# what fails meanwhile, and what is lost? summary.csv answers this for all repetitions: failover.election,
-# failover.resume and failover.lost. events.csv has each crash, election and loss, and transactions.csv has
-# what the clients saw.
+# The leading orderer stops in the middle of the run. events.csv has each crash, election and loss, and
+# transactions.csv has what the clients saw.
 name: fabric-raft-failover
+question: How long until blocks are committed again after the leading orderer crashes?
+answer: [failover.resume, failover.lost, failover.election, request loss]
 include: fabric-testbed.yaml
 
 fabric:

@@ -1,7 +1,8 @@
-# How long do the operations of the IoT service platform take on the testbed of its paper (section 5.1,
-# figure 8, table 3)? Everything is configured as in the paper. What the paper does not say is marked
+# Everything is configured as in the paper (section 5.1, figure 8, table 3). What the paper does not say is marked
 # "not published". The fabric-*.yaml scenarios for the paper's figures include this file.
 name: fabric-testbed
+question: How long do the operations of the IoT service platform take on its paper's testbed?
+answer: [mean latency, throughput, p95 latency]
 seed: 1
 
 network:

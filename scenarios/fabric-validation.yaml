@@ -2,6 +2,8 @@
 # The command sets the operation, the batch and the load of each run (doc/fabric-validation.rst). All programs
 # run on one virtual machine with two cores, and speak over its loopback interface.
 name: fabric-validation
+question: Which latency and throughput does the model predict for the Fabric network that was measured?
+answer: [mean latency, throughput, p95 latency]
 network:
   transport: tls
   topology: { type: star }

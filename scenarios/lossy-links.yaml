@@ -1,6 +1,8 @@
-# What do lost packets cost devices that seldom send? Twenty sensors on a narrow-band radio link take turns.
-# Each publishes 1 KB at QoS 1, to a topic that all of them subscribe to.
+# Twenty sensors on a narrow-band radio link take turns. Each publishes 1 KB at QoS 1, to a topic that all of them
+# subscribe to.
 name: lossy-links
+question: What do lost packets cost devices that seldom send?
+answer: [mean topic-send latency, p95 topic-send latency, topic-send loss]
 seed: 1
 
 network:

@@ -1,8 +1,9 @@
-# How long does it take to verify a key, and to send to everyone, among a million devices?
 # This needs about 8 GB of memory and two minutes. To see how the times grow from 1,000 devices on,
 # with one broker and with sixteen, add:
 #   --jobs 1 --set 'sweep={ mqtt.bridgedBrokers: [0, 16], keyVerification.devices: [1000, 10000, 100000, 1000000] }'
 name: million-devices
+question: How long does it take to verify a key, and to send to everyone, among a million devices?
+answer: [mean latency]
 seed: 1
 
 network:

@@ -1,6 +1,7 @@
-# Devices verify a key before they send, by the Message on Transmission Protocol (MTP). How does this scale
-# with the number of devices, and how much does the distance to the broker matter?
+# Devices verify a key before they send, by the Message on Transmission Protocol (MTP).
 name: mtp-devices
+question: How does key verification by MTP scale with the number of devices and the delay to the broker?
+answer: [mean pubcheck latency, mean datasend latency, mean register latency]
 seed: 1
 
 network:

@@ -1,7 +1,8 @@
-# Is a forged key found before anything is sent with it? This is the paper's figure 15. Device 1 wants to send
-# to device 3, but its copy of device 3's public key has been replaced. All other devices answer Error, device 1
-# itself answers Check, and nothing is sent.
+# This is the paper's figure 15. Device 1 wants to send to device 3, but its copy of device 3's public key has
+# been replaced. All other devices answer Error, device 1 itself answers Check, and nothing is sent.
 name: mtp-tamper
+question: Is a forged key found before anything is sent with it?
+answer: [pubcheck.caught, mean pubcheck latency]
 seed: 1
 
 network:

@@ -1,5 +1,7 @@
-# How do a broker with its devices and a loaded ledger slow each other down on one edge server?
+# A broker with its devices and a ledger run on a server each, and then share one.
 name: one-network
+question: How do a broker and a loaded ledger slow each other down on one edge server?
+answer: [mean pubcheck latency, mean readings latency, p95 pubcheck latency, p95 readings latency]
 network:
   link: { rate: 100Mbps, delay: 2ms }
 hosts:

@@ -1,6 +1,8 @@
-# What would the MQTT paper's tables say for Raspberry Pi boards on a network with real delay? The paper names
-# this as future work. Each device has a machine of its own, and no program waits for an operating system.
+# The paper names this as future work. Each device has a machine of its own, and no program waits for an operating
+# system.
 name: paper-mqtt-pi4
+question: What would the MQTT paper's tables say for Raspberry Pi boards on a network with real delay?
+answer: [mean pubcheck latency, mean register latency, mean datasend latency, mean topic-send latency]
 seed: 1
 
 network:

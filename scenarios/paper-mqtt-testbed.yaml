@@ -5,6 +5,8 @@
 # and 100 devices, never to that of 10:
 #   PYTHONPATH=analysis /usr/bin/python3 tools/fit_mqtt.py
 name: paper-mqtt-testbed
+question: How long do MTP and SSCP take on the testbed of the MQTT paper?
+answer: [mean pubcheck latency, mean register latency, mean datasend latency, mean topic-send latency]
 seed: 1
 
 network:                               # the loopback interface of one machine

@@ -1,9 +1,10 @@
-# Parrot is the voice assistant of the IoT service platform's paper (section 4.2). How long does it take from
-# the spoken command to the light? How much of this time does the ledger wait for a block to fill, and how much
-# does the distance between the nodes add?
-# The speaker puts the recording into the object store and asks the speech engine. The speech engine fetches
-# the recording, recognises the command and asks the light. These are four transactions, one after the other.
+# Parrot is the voice assistant of the IoT service platform's paper (section 4.2). The sweep shows how much of the
+# time the ledger waits for a block to fill, and how much the distance between the nodes adds. The speaker puts
+# the recording into the object store and asks the speech engine. The speech engine fetches the recording,
+# recognises the command and asks the light. These are four transactions, one after the other.
 name: parrot
+question: How long does it take from a spoken command to the light?
+answer: [mean latency, slowest stage, p95 latency]
 seed: 1
 
 network: { transport: tls, link: { rate: 100Mbps, delay: 1ms } }

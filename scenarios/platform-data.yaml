@@ -1,6 +1,8 @@
-# Where should the data of a request travel: with the request on the ledger, or beside it through an object
-# store or a message queue? How long does a request take, and how large does it make the blocks?
+# The data of a request travels with the request on the ledger, or beside it through an object store or a message
+# queue.
 name: platform-data
+question: Should the data of a request travel on the ledger, through an object store or through a queue?
+answer: [mean latency, block.bytes, p95 latency]
 seed: 1
 
 network: { transport: tls, link: { rate: 20Mbps, delay: 5ms } }

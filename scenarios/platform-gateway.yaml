@@ -1,6 +1,8 @@
 # Sensors report readings to an archive on the ledger. They do so themselves, or they speak MQTT to one to four
-# gateways. How long does it take until a reading is committed, and what does it cost a sensor?
+# gateways.
 name: platform-gateway
+question: How long until a reading is committed, and what does it cost a sensor, with and without gateways?
+answer: [mean latency, energy.application.request, p95 latency]
 seed: 1
 
 network:

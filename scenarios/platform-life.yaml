@@ -1,8 +1,9 @@
 # This is the life of a device on the IoT platform (figure 2 of its paper): it enrols, registers, serves and
-# deregisters, and its certificate is revoked. What happens to requests to it, and to what it still does?
-# The first lock leaves in order. The certificate of the second lock is revoked while it serves, and that of the
-# third lock expires.
+# deregisters, and its certificate is revoked. The first lock leaves in order. The certificate of the second lock
+# is revoked while it serves, and that of the third lock expires.
 name: platform-life
+question: What happens to requests to a device that leaves, or whose certificate is revoked or expires?
+answer: [loss, cause of loss]
 seed: 1
 
 fabric: { BatchTimeout: 500ms }

@@ -1,6 +1,8 @@
-# How long does a request for a service take, with 3 to 2,000 devices on the ledger and 0 to 200 ms between the
-# sites? What does this cost the peers, which tell every device of every event? The report shows both as maps.
+# There are 3 to 2,000 devices on the ledger, and 0 to 200 ms between the sites. The peers tell every device of
+# every event. The report shows latency and cost as maps.
 name: platform-scale
+question: How long does a request take with more devices, and what does it cost the peers?
+answer: [mean latency, peer.cpu_time, peer.sent]
 seed: 1
 
 network:

@@ -1,6 +1,8 @@
-# What does it cost to secure the messages between sensors and their gateway? TLS secures the way to the broker.
-# MTP and SSCP secure the whole way: each end verifies the other's key before it encrypts with it.
+# TLS secures the way to the broker. MTP and SSCP secure the whole way: each end verifies the other's key before
+# it encrypts with it.
 name: platform-secured
+question: What does it cost to secure the messages between sensors and their gateway?
+answer: [mean request latency, energy.application.request]
 seed: 1
 
 network:

@@ -1,6 +1,7 @@
-# Applications ask devices of other organisations to do something, through a ledger. How long does this take,
-# and which of the steps takes longest?
+# Applications ask devices of other organisations to do something, through a ledger.
 name: platform
+question: How long does a request for a service take, and which of its stages takes longest?
+answer: [mean latency, slowest stage]
 seed: 1
 
 network: { transport: tls, link: { rate: 100Mbps, delay: 5ms } }

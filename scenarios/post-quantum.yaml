@@ -1,10 +1,11 @@
-# What do ML-KEM and ML-DSA cost my network, over links that lose packets? Fifty ESP32 boards connect by mutual TLS
-# over slow radio links, one after another. Then the broker dies for 6 s, and all come back at once. The table
-# "TLS handshakes" has the answer.
+# Fifty ESP32 boards connect by mutual TLS over slow radio links, one after another. Then the broker dies for 6 s,
+# and all come back at once.
 #   classical:     x25519 with ecdsa-p256
 #   hybrid:        x25519-ml-kem-768 with ecdsa-p256, as OpenSSL does since 3.5
 #   post-quantum:  ml-kem-768 with ml-dsa-44
 name: post-quantum
+question: What do ML-KEM and ML-DSA cost my network, over links that lose packets?
+answer: [handshake.first, handshake.bytes, reconnect.last]
 seed: 1
 
 network:

@@ -1,7 +1,9 @@
-# What does a message queue lose when its nodes fail, and how long does it take to go on? Sensors send their data
-# through three brokers. Three readers share the partitions. A leader dies just when its successor lags behind:
-# with acks 1 the records that it has acknowledged meanwhile are lost. events.csv tells the whole story.
+# Sensors send their data through three brokers. Three readers share the partitions. A leader dies just when its
+# successor lags behind: with acks 1 the records that it has acknowledged meanwhile are lost. events.csv tells the
+# whole story.
 name: queue-failover
+question: What does a message queue lose when its nodes fail, and how long does it stall?
+answer: [records-lost events, max latency, loss]
 seed: 1
 
 network: { link: { rate: 100Mbps, delay: 2ms } }

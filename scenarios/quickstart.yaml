@@ -1,5 +1,8 @@
-# Does it work? A few devices verify each other's keys. The results are there within seconds.
+# A few devices verify each other's keys. The results are there within seconds, and show whether the installation
+# works.
 name: quickstart
+question: How long does it take to verify a key before sending?
+answer: [mean pubcheck latency, success of pubcheck, mean datasend latency]
 seed: 1
 
 network:

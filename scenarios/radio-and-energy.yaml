@@ -1,6 +1,7 @@
-# How long does a reading take over each kind of radio, what does it cost in joules, and what does TLS add?
 # Ten boards send 100 bytes every minute. The broker and the subscriber have wires.
 name: radio-and-energy
+question: What does a reading cost in time and energy over each kind of radio, with and without TLS?
+answer: [mean latency, energy.publisher.reading, loss]
 seed: 1
 
 network:

@@ -1,7 +1,8 @@
-# How does SSCP scale with the number of devices, if the number of subscribers to a topic stays the same? To
-# verify a topic's key, the sender asks every device and gets an answer from each. The data goes only to the
+# To verify a topic's key, the sender asks every device and gets an answer from each. The data goes only to the
 # subscribers.
 name: sscp-devices
+question: How does SSCP scale with the number of devices, if a topic's subscribers stay the same?
+answer: [mean pubcheck latency, mean topic-send latency]
 seed: 1
 
 network:

@@ -1,7 +1,8 @@
-# Is a forged topic key found before anything is sent with it? This is the paper's figure 21. Device 1 wants to
-# send to topic B, but its copy of topic B's public key has been replaced. All other devices answer Error, and
-# nothing is sent.
+# This is the paper's figure 21. Device 1 wants to send to topic B, but its copy of topic B's public key has been
+# replaced. All other devices answer Error, and nothing is sent.
 name: sscp-tamper
+question: Is a forged topic key found before anything is sent with it?
+answer: [pubcheck.caught, mean pubcheck latency]
 seed: 1
 
 network:

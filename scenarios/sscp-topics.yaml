@@ -1,7 +1,9 @@
-# How long does a message to a topic take, by the Subject-Specific Communication Protocol (SSCP)? What does it
-# cost to protect the topic's private key on its way to a subscriber? There are four devices and two topics, as in
-# the paper's figure 7: devices 1 and 2 subscribe to A, devices 3 and 4 to B.
+# The Subject-Specific Communication Protocol (SSCP) can protect a topic's private key on its way to a subscriber.
+# There are four devices and two topics, as in the paper's figure 7: devices 1 and 2 subscribe to A, devices 3 and
+# 4 to B.
 name: sscp-topics
+question: How long does a message to a topic take, and what does protecting the topic's key cost?
+answer: [mean topic-send latency, mean topic-subscribe latency]
 seed: 1
 
 network:

@@ -1,5 +1,7 @@
-# How late do the readings of 40 sensors arrive over slow radio links, and how many are lost?
+# Forty sensors publish readings to one MQTT broker, which delivers them to its subscribers.
 name: telemetry
+question: How late do the readings of sensors arrive over slow radio links, and how many are lost?
+answer: [p95 latency, loss, mean latency, max latency]
 network:
   transport: tls                       # 1.3
   link: { rate: 250kbps, delay: 20ms, loss: 0.01 }

@@ -1,8 +1,9 @@
-# What does it cost to verify a key before sending, and which wrong keys are caught? The sweep compares six
-# strategies, with 10 to 2,000 devices. Device 1's copy of device 2's key has been replaced by the attacker's key.
-# 30 % of the devices help the attacker: they answer Check whatever keys they hold. Half of the sends are device
-# 1's. The others are device 3's, which is not attacked.
+# The sweep compares six strategies, with 10 to 2,000 devices. Device 1's copy of device 2's key has been replaced
+# by the attacker's key. 30 % of the devices help the attacker: they answer Check whatever keys they hold. Half of
+# the sends are device 1's. The others are device 3's, which is not attacked.
 name: verification-strategies
+question: Which wrong keys does each verification strategy catch, and what does it cost?
+answer: [pubcheck.caught, mean pubcheck latency, pubcheck.bytes]
 seed: 1
 
 network:

@@ -133,7 +133,10 @@ def interval(mean: float, ci95: float, unit: str) -> str:
     needed = -math.floor(math.log10(half))  # for half's first digit
     if float(f"{half:.{max(needed, 0)}f}") >= 10**(1 - needed):  # 0.096 is 0.1
         needed -= 1
-    places = max(len(rounded(mean / factor).partition(".")[2]), needed)
+    places = len(rounded(mean / factor).partition(".")[2])
+    if needed > places + 1:  # it would take five digits or more to show the interval
+        return f"{rounded(mean / factor)} {name}".strip()
+    places = max(places, needed)
     return f"{mean / factor:.{places}f} ± {half:.{places}f} {name}".strip()
 
 

@@ -165,7 +165,7 @@ def _failures(reader: Reader, places: Places, tables: Tables) -> list[str]:
         kinds.setdefault((kind, how), []).append((count, point, nodes))
     lines = []
     for (kind, how), ((count, point, nodes), *others) in list(kinds.items())[:MOST_FAILURES]:
-        more = f"; also at {len(others)} more {noun(len(others), 'points')}" * bool(others)
+        more = f"; {len(others)} more {noun(len(others), 'points')}" * bool(others)
         place = places.one(point)
         whom = failures.name_all(nodes, failures.organizations_of(tables, point))
         lines.append(f"{count:,} {kind}: {how}{place and f' ({place}{more})'}{whom and terminal.AFFECTED}{whom}")

@@ -24,7 +24,7 @@ from . import conditions, summary as summaries
 from .conditions import ATTACKS, CAUSE, OF_EVENTS, STAGE, USED, Term
 from .gate import Runs
 
-# What some names of the summary are in words, and whether they are shares. {0} stands for the group in the pattern.
+# What some names of the summary are in words, with {0} for a group of the pattern.
 WORDS = {
     r"failover\.election": "time to a new leader", r"failover\.resume": "time until blocks are committed again",
     r"failover\.lost": "number of acknowledged transactions lost", r"outage\.lost": "number of messages lost",
@@ -33,9 +33,12 @@ WORDS = {
     r"handshake\.first": "time of the first handshake",
     r"handshake\.again": "time of a later handshake", r"handshake\.bytes": "size of a handshake",
     r"pubcheck\.caught": "share of wrong keys caught", r"pubcheck\.bytes": "traffic of a key verification",
+    r"block\.consensus": "time to agree on a block", r"([^.]+)\.sent": "data sent by a {0}",
     r"block\.interval": "time between blocks", r"block\.bytes": "size of a block", r"stream\.stalled": "stall time",
     r"energy\.([^.]+)\.(reading|operation|message|request|transaction)": "{0} energy per {1}",
     r"energy\.([^.]+)\.power": "{0} power", r"([^.]+)\.cpu_time": "{0} CPU time", r"([^.]+)\.memory": "{0} memory"}
+EVENT_WORDS = {"forked": "commits of forged blocks", "rejected": "rejections by peers", "refused": "refusals",
+               "records-lost": "acknowledged records lost", "token-stolen": "stolen tokens"}
 HIGH_SHARES = ("success", "delivery", "caught", "refused", "recovered", "resumed")  # ends of names in the summary
 LOW_SHARES = ("loss", "cpu")
 RESOURCES = {"cpu": "CPU", "link": "link", "disk": "disk"}
@@ -261,9 +264,8 @@ class Reader:
         events = self._tables.events
         sums = conditions.event_counts(events, name).groupby([events["point"], events["run"]]).sum().to_dict()
         counts = {point: [sums.get((point, run), 0.0) for run in runs] for point, runs in self._runs.numbers.items()}
-        label = f"number of {name}" if "count" in EVENTS[name]["fields"] and name.endswith("-lost") else (
-            f"number of '{name}' events")
-        return Figure(label.replace("-lost", " lost"), "", "mean", "1", *_of_runs(counts))
+        label = EVENT_WORDS.get(name, f"'{name}' events")
+        return Figure(f"number of {label}", "", "mean", "1", *_of_runs(counts))
 
     def _of_summary(self, term: Term) -> Iterator[Figure]:
         statistic = term.statistic or ("max" if term.quantity == "memory" else "mean")

@@ -12,7 +12,7 @@ import itertools
 from typing import Callable, Collection, Iterable, Sequence
 
 from .._base.points import parse_quantity
-from .._base.text import amount, listed, shortened
+from .._base.text import amount, listed, noun, shortened
 from .._subjects.tables import Tables
 from .answer_figures import Figure
 from .conditions import ATTACKS, STAGE
@@ -42,8 +42,8 @@ class Places:
 
     def _value(self, point: int, axis: int) -> str:
         name, value = self._names[axis].removesuffix(".count"), shortened(self._values[point][axis], MOST_LETTERS)
-        if value.isdecimal() and value != "1" and (name in COUNTED or name != self._names[axis]):
-            return f"{value} {name}"
+        if value.isdecimal() and (name in COUNTED or name != self._names[axis]):
+            return f"{value} {noun(value, name)}"
         return f"{name} {value}"
 
     def some(self, points: Collection[int]) -> str:

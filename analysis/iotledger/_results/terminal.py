@@ -9,7 +9,7 @@ import re
 import textwrap
 from typing import TYPE_CHECKING, Sequence
 
-from .._base.text import WIDTH, noun, shortened
+from .._base.text import WIDTH, listed, noun, shortened
 from .._figures.report_page import Table
 
 if TYPE_CHECKING:
@@ -29,20 +29,31 @@ INDENT = 12  # of the text behind a label
 
 def lines(answer: Answer) -> list[str]:
     """Question, answer, table, bottleneck, failures and warnings; then the requirement, if there is one."""
-    top = [*_wrap(answer.question), *_wrap(" ".join(answer.sentences)), ""]
-    failures = list(answer.failures[:MOST_FAILURES]) or ["nothing"]
-    if len(answer.failures) > MOST_FAILURES:
-        failures[-1] = "other kinds too; the report lists them"
-    bottom = [*(_wrap(answer.bottleneck, "bottleneck:") if answer.bottleneck else ()),
-              *(_failure(f"{'' if place else 'failed:':<{INDENT}}{line}") for place, line in enumerate(failures)),
-              *(line for warning in answer.warnings for line in _wrap(warning, "note:"))]
-    notes = [f"{answer.repetitions} runs{' of each point' * (len(answer.points) > 1)}"] * (answer.repetitions > 1)
-    table = _fit(answer.table, LINES - len(top) - len(bottom), notes) if answer.figures else []
-    return [*top, *table, *bottom, *_requirement(answer)]
+    top = [*_wrap(answer.question), *_wrap(" ".join(answer.sentences))]
+    table, bottom = _table(answer, answer.table), _bottom(answer, MOST_FAILURES)
+    if len(top) + len(table) + len(bottom) + 2 <= LINES:
+        return [*top, "", *table, *[""] * bool(table), *bottom, *_requirement(answer)]
+    bottom = _bottom(answer, 1)
+    room = LINES - len(top) - len(bottom)
+    if len(table) > room:
+        without_rule = [line for line in table if not line.startswith(RULE)]
+        table = without_rule if len(without_rule) <= room else _grid(answer) or table
+    if len(table) > room:
+        table = _table(answer, answer.table, room)
+    gap = [""] * (len(table) + 2 <= room)
+    return [*top, *gap, *table, *gap, *bottom, *_requirement(answer)]
 
 
-def _failure(line: str) -> str:
-    return shortened(_plain(line if len(line) <= WIDTH else line.partition(AFFECTED)[0]), WIDTH)
+def _bottom(answer: Answer, most: int) -> list[str]:
+    """@param most lines of failures"""
+    failures = list(answer.failures[:most]) or ["nothing"]
+    said = _wrap(answer.bottleneck, "bottleneck:") if answer.bottleneck else []
+    for place, line in enumerate(failures, 1):
+        more = "; more in the report" * (place == most < len(answer.failures))
+        line = _plain(f"{'failed:' * (place == 1):<{INDENT}}{line}")
+        line = line if len(line + more) <= WIDTH else line.partition(AFFECTED)[0]
+        said.append(shortened(line, WIDTH - len(more)) + more)
+    return [*said, *(line for warning in answer.warnings for line in _wrap(warning, "note:"))]
 
 
 def _requirement(answer: Answer) -> list[str]:
@@ -61,21 +72,45 @@ def _requirement(answer: Answer) -> list[str]:
     return ["", *head, *rows, *_note(notes), *_wrap(f"{verdict}: {answer.requirement}", "require:")]
 
 
-def _fit(table: Table, room: int, notes: Sequence[str]) -> list[str]:
-    """As much of a table as there is room for: its first columns, and rows from its first to its last."""
+def _table(answer: Answer, table: Table, room: int | None = None, rest: str = "") -> list[str]:
+    """The first columns of a table, as many as fit, and a note. @param rest what else only the report has
+
+    @param room lines at most; the rows that are shown then reach from the first to the last
+    """
+    if not answer.figures:
+        return []
     columns = len(table.head)
     while columns > table.text_columns + 1 and max(map(len, _draw(table, columns)[0])) > WIDTH:
         columns -= 1
     head, rows = _draw(table, columns)
-    left_out = [f"{len(table.head) - columns} more {noun(len(table.head) - columns, 'columns')}"] * (
-        columns < len(table.head))
-    notes = [*notes, *["± is the 95 % confidence interval"] * any(" ± " in row for row in rows)]
-    room -= len(head) + 1
-    if len(rows) > max(room - bool(notes or left_out), FEWEST_ROWS):
-        count = max(room - 1, FEWEST_ROWS)
-        left_out.insert(0, f"{len(rows) - count} more {noun(len(rows) - count, 'rows')}")
-        rows = [rows[round(place * (len(rows) - 1) / (count - 1))] for place in range(count)]
-    return [*head, *rows, *_note([*notes, *[f"{' and '.join(left_out)} in the report"] * bool(left_out)]), ""]
+    count = len(rows) if room is None else min(max(room - len(head) - 1, FEWEST_ROWS), len(rows))
+    left_out = [f"{number} more {noun(number, nouns)}" for number, nouns in (
+        (len(rows) - count, "rows"), (len(table.head) - columns, "columns")) if number] + [rest] * bool(rest)
+    rows = [rows[round(place * (len(rows) - 1) / max(count - 1, 1))] for place in range(count)]
+    notes = [f"{answer.repetitions} runs{' each' * (len(answer.points) > 1)}"] * (answer.repetitions > 1)
+    notes += ["±: 95 % confidence interval"] * any(" ± " in row for row in rows)
+    return [*head, *rows, *_note([*notes, *[f"{listed(left_out)} in the report"] * bool(left_out)])]
+
+
+def _grid(answer: Answer) -> list[str]:
+    """The main figure alone, with a column for each value of one swept key; nothing unless several are swept."""
+    table, keys = answer.table, answer.table.text_columns
+    if keys < 2 or len(answer.points) < 2 or not answer.figures:
+        return []
+    main = next(place for place, head in enumerate(table.head)
+                if place >= keys and head.partition(" [")[0] == answer.figures[0].label.partition(" [")[0])
+    axes = [list(dict.fromkeys(row[key] for row in table.rows)) for key in range(keys)]
+    for key in sorted(range(keys), key=lambda own: (-len(axes[own]), -own)):
+        cells: dict[tuple[str, ...], dict[str, str]] = {}
+        for row in table.rows:
+            cells.setdefault((*row[:key], *row[key + 1:keys]), {})[row[key]] = row[main]
+        grid = Table([*table.head[:key], *table.head[key + 1:keys], *axes[key]],
+                     [[*others, *(own.get(value, "") for value in axes[key])] for others, own in cells.items()],
+                     keys - 1)
+        if sum(map(len, cells.values())) == len(table.rows) and max(map(len, _draw(grid, len(grid.head))[0])) <= WIDTH:
+            return [*_wrap(f"{table.head[main]}, with a column for each value of {table.head[key]}:"),
+                    *_table(answer, grid, rest="the other figures" * (len(table.head) > keys + 1))]
+    return []
 
 
 def _note(notes: Sequence[str]) -> list[str]:
