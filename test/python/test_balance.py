@@ -109,7 +109,7 @@ def test_terminal_report_summary_and_find_tell_what_a_full_queue_dropped(tmp_pat
 
     # The queue of 100 and the window of 20 hold 120 of the 300 messages.
     assert len(pandas.read_csv(out / "devices.csv")) == 120
-    assert "180 dropped by the broker: reader1" in capfd.readouterr().out
+    assert "180 messages of sensor: dropped by the broker; affected: reader1" in capfd.readouterr().out
     assert re.search(r"dropped by the broker</td>\s*<td[^>]*>reader1</td>\s*<td[^>]*>180<",
                      (out / "report.html").read_text())
     means = pandas.read_csv(out / "summary.csv").set_index("quantity")["mean"]
@@ -292,7 +292,7 @@ faults: [{type: restart, node: broker, at: 10s}]""", thorough=False) == ""
 
 def handshake_table(tmp_path, capfd, *settings):
     (tmp_path / "scenario.yaml").write_text(HANDSHAKES)
-    cli.main(["run", str(tmp_path / "scenario.yaml"), "--out", str(tmp_path / "out"), "--jobs", "1",
+    cli.main(["run", str(tmp_path / "scenario.yaml"), "--out", str(tmp_path / "out"), "--jobs", "1", "--all",
               *(word for setting in settings for word in ("--set", setting))])
     lines = capfd.readouterr().out.partition("TLS handshakes")[2].partition("└")[0].splitlines()
     rows = [re.split(r"\s*│\s*", line)[1:-1] for line in lines if "│" in line]

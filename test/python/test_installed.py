@@ -38,7 +38,7 @@ def prefix(tmp_path_factory):
 def check_program(program, folder, user=()):
     (folder / "platform.py").touch()  # a user's file must not replace Python's module
     assert run(*user, program, "--version", cwd=folder) == f"iot-ledger {VERSION}\n"
-    assert "pubcheck" in run(*user, program, "run", "quickstart", cwd=folder)
+    assert "key verification" in run(*user, program, "run", "quickstart", cwd=folder)
     assert "transfer" in run(*user, program, "run", "fabric-quickstart", cwd=folder)
     assert (folder / "results" / "fabric-quickstart" / "report.html").is_file()
 

@@ -230,7 +230,7 @@ def test_rebuilding_gives_the_same_files(made_once, tmp_path):
 
 
 def test_terminal_shows_calipers_table(scenario, capfd):
-    assert call("run", scenario) == 0
+    assert call("run", scenario, "--all") == 0
     lines = capfd.readouterr().out.splitlines()
     assert all(len(line) <= 100 for line in lines if line[:1] in "┏┃┡│└")
     head = [line.split("┃")[1:-1] for line in lines[:[line[:1] for line in lines].index("┡")] if line.startswith("┃")]
@@ -264,7 +264,6 @@ def test_what_a_kind_of_scenario_has_not_is_refused_in_one_line(tmp_path, monkey
 
 
 def test_blocks_are_exported_of_the_first_run_of_each_point(scenario, monkeypatch):
-    monkeypatch.setattr("iotledger._results.report.print_summary", lambda tables: None)
     monkeypatch.setattr("iotledger._results.report.build", lambda out, points, *_: Tables(out, points))
     assert call("run", scenario, "--export-blocks", "blocks") == 0
     assert sorted(str(path) for path in Path("blocks").rglob("*.pb")) == [
@@ -277,7 +276,6 @@ def test_blocks_are_exported_of_the_first_run_of_each_point(scenario, monkeypatc
 
 
 def test_blocks_of_one_point_lie_in_the_folder_named_and_of_channels_below(tmp_path, monkeypatch):
-    monkeypatch.setattr("iotledger._results.report.print_summary", lambda tables: None)
     monkeypatch.setattr("iotledger._results.report.build", lambda out, points, *_: Tables(out, points))
     monkeypatch.chdir(tmp_path)
     Path("one.yaml").write_text(ONE, encoding="utf-8")

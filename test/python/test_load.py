@@ -70,7 +70,8 @@ def test_terminal_and_report_name_the_bottleneck_of_each_point(tmp_path):
 
     printed, _, _ = command("run", "plant.yaml", cwd=tmp_path)
 
-    assert printed.count("bottleneck:") == 1 and "the CPU of broker is busy" in printed and "count 220)" in printed
+    assert printed.count("bottleneck:") == 1 and "the CPU of broker is busy" in printed
+    assert "with 220 publishers" in printed
     page = (tmp_path / "results" / "plant" / "report.html").read_text(encoding="utf-8")
     for words in ("Bottlenecks", ">none<", "the CPU of broker", "inbox of broker", "Busiest core",
                   "Busiest link", "Longest queue", "Resources"):

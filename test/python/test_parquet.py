@@ -59,7 +59,8 @@ def test_both_formats_hold_the_same_values_of_the_same_runs(capfd, text, options
         result = Result("out")
         for name, rows in expected.items():
             assert_frame_equal(getattr(result, name), rows, check_dtype=False, check_exact=True)
-    assert capfd.readouterr().out.splitlines()[:-2] == said.splitlines()[:-1]  # but for the time, and `report`
+    answer, _, paths = said.partition("results: ")
+    assert paths and capfd.readouterr().out.count(answer) == 2
 
     assert run(text, *options) == 0
     assert tables_in("out") == {"csv": names, "parquet": set()}

@@ -11,6 +11,7 @@ from xml.etree import ElementTree
 import iotledger as il
 import pytest
 from iotledger import cli
+from test_answer import check_shipped
 
 ALL = sorted((Path(__file__).resolve().parents[2] / "scenarios").glob("*.yaml"))
 LEDGERS = [path for path in ALL if path.stem.startswith("fabric-")]
@@ -33,7 +34,7 @@ OWN_SMALL = {"broker-crash": {"network.fidelity": "packet", "traffic.publishers.
              "platform": {"platform.duration": "20s"},
              "platform-data": {"platform.duration": "10s"},
              "platform-gateway": {"platform.duration": "20s", "platform.applications.count": 3},
-             "platform-secured": {"platform.duration": "20s", "platform.applications.count": 2},
+             "platform-secured": {"platform.duration": "1min", "platform.applications.count": 2},
              "radio-and-energy": {"network.fidelity": "packet", "traffic.duration": "2min",
                                   "traffic.publishers.count": 2},
              "platform-life": {"platform.duration": "20s"},
@@ -141,6 +142,9 @@ def test_a_recording_of_every_scenario_has_nothing_malformed(path, tmp_path):
         plain = il.run(scenario, out=tmp_path / f"{number}-plain")
         assert not plain.pcap
         assert same_rows(result, plain)
+
+    check_shipped(map(il.Result, sorted(tmp_path.glob("*-plain"))),
+                  lacking=["reconnect.last"] * (path.stem == "post-quantum"))  # it has no fault here
 
 
 # On TCP alone: what TLS carries, tshark cannot read.

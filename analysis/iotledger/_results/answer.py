@@ -27,6 +27,7 @@ __all__ = ["Answer", "Figure", "check", "of"]
 WITH_FAULTS = (conditions.ATTACKS, "loss", "mean latency", "p95 latency")  # what is chosen without `answer`
 WITHOUT_FAULTS = ("mean latency", "throughput", "p95 latency")
 WITHOUT_LATENCY = ("loss", "cpu")
+MOST_RECORDED = 4  # quantities of programmed devices that are added to these
 MOST_FAILURES = 10  # kinds that are listed
 
 _made: weakref.WeakKeyDictionary[Tables, tuple[list[Any], Answer]] = weakref.WeakKeyDictionary()
@@ -103,7 +104,7 @@ def _make(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) ->
     named = {text: reader.read(conditions.parse_term(text)) for text in conditions.terms_of(scenario)}
     entries = [own for own in named.values() if own] or _choose(reader, scenario, tables)
     sentences = answer_sentences.write(entries, places)
-    if len(broken := failures.find(tables)) == len(tables.points):
+    if len(broken := failures.find(tables, scenario)) == len(tables.points):
         where = f" at any point; with {places.one(min(broken))}" if len(broken) > 1 else ""
         sentences = [f"Nothing succeeded{where}: {broken[min(broken)]}.", *sentences[:1]]
     figures = [own for entry in entries for own in entry]
@@ -131,7 +132,8 @@ def _choose(reader: Reader, scenario: Mapping[str, Any], tables: Tables) -> list
     """The figures of a scenario that names none that it has."""
     has_faults = scenario.get("faults") or "faults" in tables.keys
     for texts in (WITH_FAULTS if has_faults else WITHOUT_FAULTS, WITHOUT_LATENCY):
-        if found := [own for text in texts if (own := reader.read(conditions.parse_term(text), is_default=True))]:
+        found = [own for text in texts if (own := reader.read(conditions.parse_term(text), is_default=True))]
+        if found := found + [[own] for own in reader.recorded()[:MOST_RECORDED]]:
             return found
     return []
 
@@ -165,7 +167,7 @@ def _failures(reader: Reader, places: Places, tables: Tables) -> list[str]:
         kinds.setdefault((kind, how), []).append((count, point, nodes))
     lines = []
     for (kind, how), ((count, point, nodes), *others) in list(kinds.items())[:MOST_FAILURES]:
-        more = f"; {len(others)} more {noun(len(others), 'points')}" * bool(others)
+        more = f"; also at {len(others)} more {noun(len(others), 'points')}" * bool(others)
         place = places.one(point)
         whom = failures.name_all(nodes, failures.organizations_of(tables, point))
         lines.append(f"{count:,} {kind}: {how}{place and f' ({place}{more})'}{whom and terminal.AFFECTED}{whom}")

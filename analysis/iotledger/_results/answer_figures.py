@@ -134,7 +134,7 @@ class Reader:
         elif term.quantity == STAGE:
             found = [self._stage(flow) for flow in flows]
         elif term.quantity == CAUSE:
-            found = [self._cause(flows if term.subject else None)] if flows else []
+            found = [self._cause(flows)] if flows else []
         elif term.quantity == ATTACKS:
             found = [self._attacks()]
         elif term.quantity in USED:
@@ -144,6 +144,14 @@ class Reader:
         if not any(found) and (term.subject or term.quantity not in conditions.QUANTITIES or term.quantity == "memory"):
             found = list(self._of_summary(term))
         return [replace(own, entry=term.text, measure=own.measure or own.label) for own in found if own and own.values]
+
+    def recorded(self) -> list[Figure]:
+        """The means of the numbers that programmed devices recorded."""
+        columns = self._tables.recorded(texts=False)
+        names = [name for group in (self._tables.devices["group"].unique() if columns else ()) for column in columns
+                 for name in (f"{group}.{re.sub('_(s|bytes)$', '', column)}",) if name in self._rows]
+        return [replace(own, label=f"mean {own.quantity}", measure=f"mean {own.quantity}", entry=own.quantity)
+                for own in self._statistics(names, "mean") if own.values]
 
     def _of_flow(self, flow: _Flow, figure: Figure) -> Figure:
         """Names the flow in a figure's label, unless it is the only one."""
@@ -226,15 +234,16 @@ class Reader:
             for part, times in flow.activity.stages(rows).items():
                 for point, mean in times.groupby(rows["point"]).mean().dropna().items():
                     parts.setdefault(int(point), {})[PART_NAMES[part]] = float(mean)
+        parts = {point: own for point, own in parts.items() if any(own.values())}
         return self._of_flow(flow, _largest(STAGE, "s", parts))
 
-    def _cause(self, flows: Sequence[_Flow] | None) -> Figure:
-        """The share of each cause among the failures of some flows, or of all."""
-        labels = {label for flow in flows or () for label in (
+    def _cause(self, flows: Sequence[_Flow]) -> Figure:
+        """The share of each cause among the failures of some flows."""
+        labels = {label for flow in flows for label in (
             flow.activity.label(flow.group), f"messages of {flow.activity.balance_group(flow.name)}")}
         counts: dict[int, Counter[str]] = {point.number: Counter() for point in self._tables.points}
         for count, point, kind, how, _ in self.failures:
-            if flows is None or kind in labels:
+            if kind in labels:
                 counts[point][how] += count
         figure = _largest(f"main {CAUSE}", "1", {point: {how: count / sum(own.values()) for how, count in own.items()}
                                                  for point, own in counts.items()})
@@ -294,9 +303,9 @@ def _of_runs(values: Mapping[int, Sequence[float]]) -> tuple[dict[int, float], d
 
 
 def _largest(label: str, unit: str, parts: Mapping[int, Mapping[str, float]]) -> Figure:
-    """The largest part at each point. Parts that are exactly as large are named together."""
+    """The largest part at each point. Parts that are exactly as large are named together, unless all are 0."""
     ordered = {point: dict(sorted(own.items(), key=lambda part: -part[1])) for point, own in parts.items()}
     values = {point: max(own.values(), default=0.0) for point, own in ordered.items()}
-    names = {point: " and ".join(name for name, value in own.items() if value == values[point]) or "none"
+    names = {point: " and ".join(name for name, value in own.items() if value == values[point] > 0) or "none"
              for point, own in ordered.items()}
     return Figure(label, "", "mean", unit, values, better="lower", names=names, parts=ordered)

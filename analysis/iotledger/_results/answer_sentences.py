@@ -138,15 +138,15 @@ def _of_names(figure: Figure, places: Places) -> str:
     groups: dict[str, list[int]] = {}
     for point in sorted(figure.values, key=lambda own: -figure.values[own]):
         groups.setdefault(figure.names[point], []).append(point)
-    if figure.label == ATTACKS:
-        ordered = list(groups.values())
+    ordered = list(groups.values())
+    if len(ordered[0]) == len(places.points):
+        return f"{_naming(figure, ordered[0][0])} at every point"
+    if figure.label == ATTACKS:  # the most and the fewest
         told = ordered if len(ordered) <= 2 else [ordered[0], ordered[-1]]
-    else:
-        ordered = sorted(groups.values(), key=lambda own: (figure.names[own[0]] == "none", -len(own)))
-        told = ordered[:2]
-    if len(told[0]) == len(places.points):
-        return f"{_naming(figure, told[0][0])} at every point"
-    return "; ".join(f"{_naming(figure, own[0])} {_where(own, places)}" for own in told)
+        return "; ".join(f"{_naming(figure, own[0])} {_where(own, places)}" for own in told)
+    told = sorted((own for name, own in groups.items() if name != "none"), key=lambda own: (-len(own), min(own)))
+    parts = [f"'{figure.names[own[0]]}' {_where(own, places)}" for own in told[:MOST_NAMED]]
+    return f"the {figure.label} is {', '.join(parts)}" if parts else f"nothing is lost {_where(ordered[0], places)}"
 
 
 def _where(points: Sequence[int], places: Places) -> str:
@@ -181,9 +181,15 @@ def _of_sweep(figure: Figure, places: Places) -> str:
                 f"to {tell(figure, last)} with {places.one(last)}{rest}")
     lows = [point for point in ordered if not differ(point, low) and (point == low or differ(point, high))]
     highs = [point for point in reversed(ordered) if not differ(point, high) and (point == high or differ(point, low))]
-    ends = [f"{word} {_where(own, places)} ({_range(figure, own)}{_tie(figure, own)})"
-            for word, own in (("lowest", lows), ("highest", highs))]
-    return f"the {figure.label} is {', and '.join(reversed(ends) if figure.better == 'higher' else ends)}{rest}"
+    wheres = [_where(own, places) for own in (lows, highs)]
+    if len(lows) + len(highs) == len(places.points) and bool(places.some(lows)) != bool(places.some(highs)):
+        wheres = [where if places.some(own) else f"at the other {len(own)} points"
+                  for where, own in zip(wheres, (lows, highs))]
+    ends = [f"{word} {where} ({_range(figure, own)}{_tie(figure, own)})"
+            for word, where, own in zip(("lowest", "highest"), wheres, (lows, highs))]
+    if wheres[0].startswith("at") or (figure.better == "higher" and not wheres[1].startswith("at")):
+        ends.reverse()  # the best comes first, and the others come last
+    return f"the {figure.label} is {', and '.join(ends)}{rest}"
 
 
 def _trend(figure: Figure, points: Sequence[int], differ: Callable[[int, int], bool]) -> tuple[str, int, int] | None:

@@ -34,7 +34,7 @@ def of_figures(entries: Sequence[Sequence[Figure]], tables: Tables) -> Table:
         if all(len(entry) == 1 for entry in entries):
             return _of_parts(named[0], points[0])
     subjects = list(dict.fromkeys(own.subject for own in figures))
-    if len(points) == 1 and len(subjects) > 1 and all(subjects):
+    if len(points) == 1 and all(subjects) and len({own.measure for own in figures}) < len(figures):
         by_measure: dict[str, dict[str, Figure]] = {}
         for own in figures:
             by_measure.setdefault(own.measure, {})[own.subject] = own

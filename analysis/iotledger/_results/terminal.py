@@ -19,6 +19,7 @@ LINES = 22  # without the three of results, report and time
 FEWEST_ROWS = 6  # that a table keeps, however much else there is to say
 MOST_VERDICTS = 20  # rows of the requirement's table
 MOST_FAILURES = 3
+MOST_LETTERS = 150  # of a failure: two lines
 MOST_HEAD_LINES = 3
 GAP = "  "
 AFFECTED = "; affected: "  # in a line of failures, before the nodes
@@ -30,10 +31,12 @@ INDENT = 12  # of the text behind a label
 def lines(answer: Answer) -> list[str]:
     """Question, answer, table, bottleneck, failures and warnings; then the requirement, if there is one."""
     top = [*_wrap(answer.question), *_wrap(" ".join(answer.sentences))]
-    table, bottom = _table(answer, answer.table), _bottom(answer, MOST_FAILURES)
-    if len(top) + len(table) + len(bottom) + 2 <= LINES:
-        return [*top, "", *table, *[""] * bool(table), *bottom, *_requirement(answer)]
-    bottom = _bottom(answer, 1)
+    table = _table(answer, answer.table)
+    for most in (MOST_FAILURES, 2, 1):
+        bottom = _bottom(answer, most)
+        if len(top) + len(table) + len(bottom) + 2 <= LINES:
+            return [*top, "", *table, *[""] * bool(table), *bottom, *_requirement(answer)]
+    bottom = _bottom(answer, 1, is_clipped=True)
     room = LINES - len(top) - len(bottom)
     if len(table) > room:
         without_rule = [line for line in table if not line.startswith(RULE)]
@@ -44,15 +47,14 @@ def lines(answer: Answer) -> list[str]:
     return [*top, *gap, *table, *gap, *bottom, *_requirement(answer)]
 
 
-def _bottom(answer: Answer, most: int) -> list[str]:
-    """@param most lines of failures"""
-    failures = list(answer.failures[:most]) or ["nothing"]
+def _bottom(answer: Answer, most: int, is_clipped: bool = False) -> list[str]:
+    """@param most kinds of failures @param is_clipped whether each has only one line"""
     said = _wrap(answer.bottleneck, "bottleneck:") if answer.bottleneck else []
-    for place, line in enumerate(failures, 1):
+    for place, line in enumerate(answer.failures[:most] or ["nothing"], 1):
         more = "; more in the report" * (place == most < len(answer.failures))
-        line = _plain(f"{'failed:' * (place == 1):<{INDENT}}{line}")
-        line = line if len(line + more) <= WIDTH else line.partition(AFFECTED)[0]
-        said.append(shortened(line, WIDTH - len(more)) + more)
+        room = WIDTH - INDENT - len(more)
+        line = line if len(line) <= room else line.partition(AFFECTED)[0]
+        said += _wrap(shortened(line, room if is_clipped else MOST_LETTERS) + more, "failed:" if place == 1 else " ")
     return [*said, *(line for warning in answer.warnings for line in _wrap(warning, "note:"))]
 
 

@@ -12,8 +12,10 @@ What only prepares these, as registering does, is no success where they fail.
 
 from __future__ import annotations
 
+import json
 import re
 from collections import Counter
+from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Iterator, Mapping
 
@@ -49,11 +51,15 @@ class Failures(Subject):
                 Table([*tables.names, *COLUMNS], rows, len(tables.keys) + len(COLUMNS) - 1)])
 
 
-def find(tables: Tables) -> dict[int, str]:
-    """What went wrong at the points of a sweep at which nothing worked: a line for each."""
+def find(tables: Tables, scenario: Mapping[str, Any] | None = None) -> dict[int, str]:
+    """What went wrong at the points of a sweep at which nothing worked: a line for each.
+
+    @param scenario resolved; the points of a stored result do not have theirs
+    """
     events = dict(iter(tables.events.groupby("point")))
     found = {}
-    for point in tables.points:
+    text = json.dumps(scenario, ensure_ascii=False, default=str)
+    for point in (own if own.yaml else replace(own, yaml=text) for own in tables.points):
         lines = []
         for activity in (own for own in tables.activities if own.succeeded):
             ends = activity.counted(tables.whole(activity.name).ends)

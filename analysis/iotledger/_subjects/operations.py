@@ -60,7 +60,7 @@ class Operations(Activity):
 
     def wanted(self, tables: Tables, point: Point, ends: pd.DataFrame) -> pd.DataFrame | None:
         meant = ends[~ends["operation"].isin(self.preparing)]
-        if meant.empty and yaml_value(point.yaml)["keyVerification"]["rounds"] == 0:  # only preparing was wanted
+        if meant.empty and _rounds(point) == 0:  # only preparing was wanted
             return None if ends.empty or ends["is_good"].any() else ends
         return meant
 
@@ -141,6 +141,11 @@ class Operations(Activity):
         yield from course.show_slowest(tables, self, ["operation", "source", "target"])
         yield from _show_numbers(tables, summary)
         yield from sequence.show(tables, summary)
+
+
+def _rounds(point: Point) -> int | None:
+    swept = point.values.get("keyVerification.rounds")
+    return yaml_value(swept) if swept else ((yaml_value(point.yaml) or {}).get("keyVerification") or {}).get("rounds")
 
 
 def _outcome_counts(ends: pd.DataFrame) -> pd.DataFrame:

@@ -32,7 +32,8 @@ NO_NUMBER = re.compile(r"(?:^|,)[-+]?(?:nan|inf)(?:,|$)", re.IGNORECASE | re.MUL
 # Ways between a device and the broker, at least, that an operation which succeeds takes.
 WAYS = {"register": 2, "datasend": 2, "topic-register": 2, "topic-subscribe": 2, "topic-send": 2}
 # Keys that make nothing fail, whatever they say: with the others at their defaults nothing may be lost.
-HARMLESS = ("name", "seed", "traffic.duration", "traffic.publishers", "traffic.subscribers", "crypto.", "results.", "network.transport", "network.tls.",
+HARMLESS = ("question", "answer", "require",
+            "name", "seed", "traffic.duration", "traffic.publishers", "traffic.subscribers", "crypto.", "results.", "network.transport", "network.tls.",
             "network.topology.fanOut", "network.mtu", "mqtt.qos", "mqtt.protocolVersion",
             "keyVerification.devices", "keyVerification.payload", "keyVerification.rounds",
             "keyVerification.protocol", "keyVerification.protectTopicKey", "keyVerification.topics",

@@ -5,6 +5,7 @@
 
 import random
 
+from . import answers
 from .devices import DeviceDraw
 from .draw import Draw
 from .ledger import LedgerDraw
@@ -17,4 +18,6 @@ def draw(number: int) -> Draw:
     """The scenario of a number: the same for the same number and schema."""
     source = random.Random(number)
     kinds = (LedgerDraw, VerificationDraw, PlatformDraw, TrafficDraw, DeviceDraw)
-    return source.choices(kinds, (3, 5, 2, 2, 2))[0](source)
+    made = source.choices(kinds, (3, 5, 2, 2, 2))[0](source)
+    answers.ask(made)
+    return made

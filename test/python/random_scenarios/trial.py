@@ -19,7 +19,7 @@ from pathlib import Path
 import iotledger as il
 from iotledger._runs.workers import tuned_environment
 
-from . import devices, results, worker
+from . import answers, devices, results, worker
 
 CPU_SECONDS = 20  # half of what a scenario may take; most take one
 # glibc fills memory that is freed, and new memory otherwise (mallopt(3), M_PERTURB): what uses one
@@ -72,6 +72,7 @@ def find_fault(text: str, thorough: bool, quick: bool = False) -> str:
             return ending.fault
         facts = json.loads((folder / "first" / worker.FACTS).read_text(encoding="utf-8"))
         fault = next(results.find_faults(folder / "first", scenario, facts["simulated_seconds"], facts["seen"]), "")
+        fault = fault or next(answers.find_faults(folder / "first", scenario), "")
         if fault or not thorough:
             return fault
         ending = run(folder / "scenario.yaml", folder / "again", 4 * seconds, recorded=True)
@@ -104,7 +105,7 @@ def _find_fault_of_command(folder: Path) -> str:
     command = [sys.executable, "-m", "iotledger", "run", str(folder / "scenario.yaml"), "--jobs", "1",
                "--out", str(folder / "results")]
     done = subprocess.run(command, check=False, capture_output=True, text=True)
-    has_run = done.returncode == 0 or "nothing worked" in done.stderr  # that may be the scenario's way
+    has_run = done.returncode == 0 or "require:    FAILED" in done.stdout or "nothing worked" in done.stderr
     if has_run and (folder / "results" / "report.html").is_file():
         return ""
     return f"the command fails: {done.stderr}"

@@ -1,0 +1,270 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""A result begins with its answer: the sentences, the terminal, the requirement and --json."""
+
+import json
+import re
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+import iotledger as il
+import numpy as np
+import pytest
+import yaml
+from fake_results import published, write_sweep
+from iotledger import cli
+from iotledger._base import text
+from iotledger._results import answer, conditions, report, summary
+
+SHIPPED = sorted((Path(__file__).resolve().parents[2] / "scenarios").glob("*.yaml"))
+LEDGERS = [path for path in SHIPPED if path.stem.startswith("fabric-")]  # test_pcap.py checks the others
+PLANT = """name: plant
+network: { fidelity: message }
+traffic: { duration: 10s, publishers: { count: 4, interval: 1s } }
+"""
+SWEPT = PLANT + "sweep: { network.link.delay: [1ms, 100ms] }\n"
+
+
+def check_shipped(results, lacking=()):
+    """A shipped scenario is told in 25 lines, three of which are the command's, and has what its key answer names.
+
+    @param results of its points, as many of which are read as it takes to find these quantities
+    """
+    named = set(lacking)
+    for result in results:
+        found, scenario = result.answer, result.manifest["scenario"]
+        lines = str(found).splitlines()
+        assert len(lines) <= 22 and max(map(len, lines)) <= 100
+        assert lines[0] == scenario["question"]
+        named |= {figure.entry for figure in found.figures}
+        if named >= set(scenario["answer"]):
+            break
+    assert named >= set(scenario["answer"])
+
+
+@pytest.fixture(autouse=True)
+def without_report(monkeypatch, tmp_path):
+    """The page and the plots take most of a small run's time."""
+    monkeypatch.setattr("iotledger._figures.plots.draw", lambda *_, **__: None)
+    monkeypatch.setattr(report, "page", lambda *_, **__: {})
+    monkeypatch.setattr("iotledger._figures.report_page.write", lambda *_, **__: None)
+    monkeypatch.chdir(tmp_path)
+
+
+def answer_of(axes, latencies, repetitions=1, **keys):
+    """@param latencies gives those of a run's messages [s], for its swept values and its number"""
+    _, tables = write_sweep(Path(tempfile.mkdtemp(dir=".")), axes, repetitions,
+                            lambda *point: {"publishes": published(latencies(*point))})
+    return answer.of(tables, summary.summarise(tables), {"answer": ["latency"], **keys})
+
+
+def run(scenario, *options):
+    Path("plant.yaml").write_text(scenario, encoding="utf-8")
+    return cli.main(["run", "plant.yaml", "--jobs", "1", *options])
+
+
+def strict(printed):
+    return json.loads(printed, parse_constant=lambda word: pytest.fail(word))
+
+
+@pytest.mark.parametrize("values, said", [
+    ({"10": 1, "2": 0.5, "30": 4}, "rises from 500 ms with 2 devices to 4.00 s with 30 devices"),
+    ({"1": 3, "2": 2, "3": 2}, "falls from 3.00 s with 1 device to 2.00 s with 3 devices"),
+    ({"1": 2, "2": 1, "3": 3}, "is lowest with 2 devices (1.00 s), and highest with 3 devices (3.00 s)"),
+    ({"a": 2, "b": 1, "c": 1.0001}, "is lowest with devices b or c (1.00 s each), and highest with devices a (2.00 s)"),
+    ({"a": 2, "b": 2.001}, "is 2.00 s at every point"),
+    ({"a": 2, "b": "lost"}, "is 2.00 s with devices a; 1 of 2 points has no value")])
+def test_the_sentence_of_a_sweep_says_what_its_values_show(values, said):
+    found = answer_of({"devices": list(values)}, lambda value, run: [values[value]])
+
+    assert found.sentences == [f"The mean latency {said}."]
+
+
+@pytest.mark.parametrize("entry", ["mean latency", "p95 latency"])
+def test_what_lies_within_the_confidence_intervals_is_no_difference(entry):
+    means = {"a": 5.0, "b": 5.5, "c": 50.0}  # three runs, one apart, have an interval of 4.30 / sqrt(3) = 2.48
+
+    close, far = (answer_of({"design": designs}, lambda design, run: [means[design] + run - 2], 3, answer=[entry])
+                  for designs in (["a", "b"], ["a", "b", "c"]))
+
+    assert close.figures[0].ci95 == pytest.approx({1: 2.484, 2: 2.484}, abs=0.001)
+    assert close.sentences[0].endswith("the differences are within the 95 % confidence intervals.")
+    assert "lowest with design a or b (" in far.sentences[0] and "a tie), and highest with design c" in far.sentences[0]
+
+
+def test_designs_are_named_by_what_they_share_and_never_added_up():
+    lost = {("0", "false"): 3, ("0", "true"): 3, ("1", "false"): 2, ("1", "true"): 0}
+
+    found = answer_of({"qos": ["0", "1"], "disk": ["false", "true"]},
+                      lambda qos, disk, run: ["lost"] * lost[qos, disk] + [1] * (10 - lost[qos, disk]), answer=["loss"])
+
+    assert found.sentences == [
+        "The loss is lowest with qos 1 and disk true (0 %), and highest with qos 0 (30.0 % each)."]
+    assert [line.split()[0] for line in found.failures] == ["3"]
+
+
+def test_where_nothing_succeeded_the_answer_says_so():
+    found = answer_of({"design": ["a", "b"]}, lambda design, run: ["lost"] * 2, require="p95 latency < 1s")
+
+    assert found.sentences[0].startswith("Nothing succeeded at any point") and found.passed == {1: False, 2: False}
+    assert strict(json.dumps(found.to_dict()))["points"][0]["checks"][0]["value"] is None
+
+
+def test_a_point_passes_only_if_each_of_its_runs_does():
+    found = answer_of({"design": ["a", "b"]}, lambda design, run: [1.0001 if (design, run) == ("b", 2) else 0.1], 3,
+                      require="mean latency < 1s")
+
+    assert found.figures[0].values[2] < 1 and found.passed == {1: True, 2: False}
+    assert (found.checks[2][0].value, found.checks[2][0].run) == (1.0001, 2)
+    assert "FAIL 1.0001 s" in str(found) and "FAILED at 1 of 2 points" in str(found)
+
+
+def test_a_requirement_on_what_the_result_lacks_fails():
+    found = answer_of({"design": ["a"]}, lambda design, run: [1], require="create latency < 5s")
+
+    assert found.passed == {1: False} and "not measured" in str(found) and "got 'create'" in found.warnings[0]
+
+
+def test_the_maximum_of_a_sampled_table_is_that_of_all_rows(monkeypatch):
+    monkeypatch.setattr("iotledger._subjects.tables.MOST_ROWS", 20)
+
+    found = answer_of({"design": ["a"]}, lambda design, run: [0.1] * 300 + [2] + [0.1] * 99, require="max latency < 1s")
+
+    assert found.checks[1][0].value == 2 and "of publishes.csv" in " ".join(str(found).split())
+
+
+@pytest.mark.parametrize("axes, shown", [
+    ({"devices": list(map(str, range(1, 25)))}, "more rows in the report"),
+    ({"design": list("abcdef"), "devices": list("12345")}, "a column for each value of design")])
+def test_a_large_sweep_is_capped_and_says_where_the_rest_is(axes, shown):
+    lines = str(answer_of(axes, lambda *point: [int(point[-2])])).splitlines()
+
+    assert len(lines) <= 22 and max(map(len, lines)) <= 100 and shown in "\n".join(lines)
+
+
+@pytest.mark.parametrize("arguments, written", [
+    ((25.05364, 0.00006), "25.1"), ((1.17, 1.19), "1.2 ± 1.2"), ((268.4, 14.2), "268 ± 14"), ((9.996,), "10.0"),
+    ((12345.6,), "12,346"), ((99.9991, 0, 3, 100), "99.999"), ((100, 0, 3, 100), "100")])
+def test_numbers_have_the_digits_that_mean_something(arguments, written):
+    assert text.digits(*arguments) == written
+
+
+def test_the_gate_and_its_json_agree_with_the_rows_and_rerun_nothing(capfd):
+    assert run(SWEPT) == 0
+    assert capfd.readouterr().out.startswith("How do the mean latency and throughput depend on delay?")
+    runs = {path: path.stat().st_mtime_ns for path in Path("results/plant").glob("*/run1/manifest.json")}
+
+    asked = SWEPT + "question: Is it fast?\nanswer: [p95 latency, create throughput]\nrequire: loss = 0\n"
+    assert run(asked, "--require", "max latency < 50ms", "--require", "loss < 1%", "--json") == 1
+
+    said, result = strict(capfd.readouterr().out), il.Result("results/plant")
+    assert len(runs) == 2 and runs == {path: path.stat().st_mtime_ns for path in runs}
+    assert (said["question"], said["passed"]) == ("Is it fast?", False)
+    assert said["warnings"] == ["answer: this result has no 'create throughput'"]
+    for point, (_, rows) in zip(said["points"], result.telemetry.groupby("point")):
+        assert point["figures"][0]["value"] == pytest.approx(np.percentile(rows["latency_s"], 95))
+        assert point["checks"][0]["value"] == rows["latency_s"].max()
+    assert [point["passed"] for point in said["points"]] == [True, False]
+    assert result.answer.to_dict().items() <= said.items()
+    assert cli.main(["report", "results/plant"]) == 0 and capfd.readouterr().out.startswith(str(result.answer))
+    assert run(asked) == 0 and "passed at all 2 points: loss = 0" in capfd.readouterr().out
+
+
+def test_a_stored_result_in_which_devices_only_register_is_no_failure():
+    found = il.run({"keyVerification": {"devices": 2, "rounds": 0}}).answer
+
+    assert found.sentences[0].startswith("The mean latency is ")
+
+
+def test_what_is_in_flight_at_the_end_is_not_kept_back():
+    found = il.run(il.Scenario.parse(PLANT).set("timeLimit", "8s").set("network.link.delay", "500ms")).answer
+
+    assert "still in flight" in " ".join(str(found).split())
+
+
+def test_json_is_alone_on_standard_output_whatever_plug_ins_print():
+    Path("noisy.py").write_text("import os\nprint('loaded')\nos.system('echo child')\n"
+                                "async def meter(node):\n    print('ran')\n    node.record(level=3)\n")
+    Path("plant.yaml").write_text("devices: { duration: 1s, meter: { program: 'noisy:meter' } }")
+
+    done = subprocess.run([sys.executable, "-m", "iotledger", "run", "plant.yaml", "--json"], capture_output=True,
+                          text=True, check=True, env={"PYTHONPATH": str(Path(il.__file__).parents[1])})
+
+    assert strict(done.stdout)["answer"] == ["The mean meter.level is 3."]
+    assert all(word in done.stderr for word in ("loaded", "child", "ran"))
+
+
+def test_find_and_compare_print_json(capfd):
+    for delay in ("1ms", "100ms"):
+        il.run(il.Scenario.parse(PLANT).set("network.link.delay", delay), out=delay)
+    Path("plant.yaml").write_text(PLANT)
+
+    assert cli.main(["compare", "1ms", "100ms", "--json", "--statistic", "max", "--quantity", "latency"]) == 0
+    (row,) = strict(capfd.readouterr().out)["rows"]
+    assert cli.main(["find", "plant.yaml", "link.delay", "--while", "p95 latency < 1us", "--tries", "1", "--json",
+                     "--as-written"]) == 1
+    limit = strict(capfd.readouterr().out)
+
+    assert row["b"] == pytest.approx(il.Result("100ms").telemetry["latency_s"].max()) and row["low"] is None
+    assert (limit["value"], limit["unit"], [trial["holds"] for trial in limit["trials"]]) == (None, "s", [0])
+
+
+@pytest.mark.parametrize("line, said", [
+    ("require: p95 latency < fast", "plant.yaml:4: require: p95 latency: expected a value such as 250ms, got 'fast'"),
+    ("require: p95 latncy < 1s", "did you mean 'latency'?"),
+    ("answer: [loss, p95 latency < 1s]", "plant.yaml:4: answer: expected one quantity"),
+    ("answer: crsh events", "did you mean 'crash'?"),
+    ("sweep: { require: [loss = 0, cpu < 1%] }", "expected a key with a value of its own")])
+def test_a_malformed_key_is_refused_before_anything_runs(line, said, capfd):
+    assert run(f"{PLANT}{line}\n") == 2
+
+    (error,) = capfd.readouterr().err.splitlines()
+    assert said in error and not Path("results").exists()
+
+
+def test_check_names_all_errors():
+    errors = answer.check(il.Scenario.parse(PLANT + "answer: [p95 loss, cpu]\nrequire: loss\n", "a.yaml"))
+
+    assert [error.partition(": expected")[0] for error in errors] == ["a.yaml:4: answer", "a.yaml:5: require"]
+
+
+@pytest.mark.parametrize("clause, meant", [
+    ("failover.lost < 5", ("failover", "lost")), ("latency of register device < 1s", ("register device", "latency")),
+    ("forked events = 0", ("forked", "events")), ("sensor.lost < 1%", ("sensor", "loss"))])
+def test_counts_and_labels_with_spaces_can_be_named(clause, meant):
+    assert [(own.subject, own.quantity) for own in conditions.parse(clause)] == [meant]
+
+
+def test_an_including_file_inherits_the_requirement_but_not_the_question():
+    Path("base.yaml").write_text(PLANT + "question: Why?\nanswer: loss\nrequire: loss = 0\n")
+    Path("own.yaml").write_text("include: base.yaml\n")
+
+    keys = yaml.safe_load(il.Scenario.load("own.yaml").to_yaml())
+
+    assert {"question", "answer", "require"} & set(keys) == {"require"}
+    assert conditions.requirement_of({"require": "none"}) == ""
+
+
+@pytest.mark.parametrize("path", SHIPPED, ids=lambda path: path.stem)
+def test_every_shipped_scenario_states_a_short_question_and_its_answer(path):
+    keys = yaml.safe_load(path.read_text(encoding="utf-8"))
+
+    assert re.fullmatch(r"[^?]{10,99}\?", keys["question"])
+    assert [conditions.parse_term(entry) for entry in keys["answer"]]
+
+
+@pytest.mark.parametrize("path", LEDGERS, ids=lambda path: path.stem)
+@pytest.mark.long
+def test_a_shipped_ledger_has_the_quantities_that_it_names(path):
+    scenario = il.Scenario.load(path)
+    scenario = scenario.at_point({key: values[0] for key, values in scenario.axes.items()})
+    for key, value in {"network.fidelity": "message", "crypto.execution": "modelled", "workload.maxTxNumber": 10,
+                       "workload.maxTxDuration": "3s"}.items():
+        scenario.set(key, value)
+    if path.stem == "fabric-raft-failover":
+        scenario.set("workload.maxTxNumber", 1000).set("workload.maxTxDuration", "35s")  # until blocks resume
+
+    check_shipped([il.run(scenario)])
