@@ -72,6 +72,25 @@ def test_sweeps_go_on_and_are_found_done(stored, quick):
     assert result.operations["point"].nunique() == len(result.manifest["points"])
 
 
+def test_an_earlier_result_has_an_answer_and_can_be_judged(stored):
+    result = il.Result(stored / "result")
+    result.manifest["scenario"]["require"] = "min latency > 1h"
+
+    assert result.answer.figures and set(result.answer.passed.values()) == {False}
+    assert all(0 <= check.value < 3600 for (check,) in result.answer.checks.values())
+
+
+@pytest.mark.filterwarnings("ignore:.*goes on with the defaults")
+def test_a_question_and_a_requirement_keep_the_runs_of_an_earlier_release(stored):
+    scenario = il.Scenario.load(stored / "sweep.yaml")
+    for key, value in {"question": "Why?", "answer": ["loss"], "require": "loss < 1%"}.items():
+        scenario.set(key, value)
+
+    plan = sweeps.make_plan(scenario.core, stored / "result", keep=True)
+
+    assert sweeps.begin(plan, replace=False) == [] and '\nquestion: "Why?"\n' in plan.scenario_yaml
+
+
 def test_resolved_scenarios_run(stored):
     for path in sorted((stored / "scenarios").glob("*.yaml")):
         scenario = il.Scenario.load(path)

@@ -26,7 +26,7 @@ __all__ = ["Answer", "Figure", "check", "of"]
 
 WITH_FAULTS = (conditions.ATTACKS, "loss", "mean latency", "p95 latency")  # what is chosen without `answer`
 WITHOUT_FAULTS = ("mean latency", "throughput", "p95 latency")
-WITHOUT_LATENCY = ("loss", "cpu")
+WITHOUT_LATENCY = ("loss", "balance.delivered", "balance.lost", "cpu")
 MOST_RECORDED = 4  # quantities of programmed devices that are added to these
 MOST_FAILURES = 10  # kinds that are listed
 
@@ -120,7 +120,7 @@ def _make(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) ->
         warnings += [line for activity in tables.activities for line in activity.energy_notes(tables)]
     return Answer(
         " ".join(str(scenario.get("question", "")).split()) or _ask(entries, tables), figures,
-        sentences or ["The run had no messages, operations or transactions."], answer_table.of_figures(entries, tables),
+        sentences or ["No latency, loss or utilization was measured."], answer_table.of_figures(entries, tables),
         _bottleneck(reader, places), _failures(reader, places, tables), requirement,
         {point: all(own.passed for own in every) for point, every in checks.items()},
         [*warnings, *filter(None, [tables.tell_shares()])], checks,

@@ -33,6 +33,7 @@ WORDS = {
     r"handshake\.first": "time of the first handshake",
     r"handshake\.again": "time of a later handshake", r"handshake\.bytes": "size of a handshake",
     r"pubcheck\.caught": "share of wrong keys caught", r"pubcheck\.bytes": "traffic of a key verification",
+    r"balance\.(delivered|lost)": "number of messages {0}",
     r"block\.consensus": "time to agree on a block", r"([^.]+)\.sent": "data sent by a {0}",
     r"block\.interval": "time between blocks", r"block\.bytes": "size of a block", r"stream\.stalled": "stall time",
     r"energy\.([^.]+)\.(reading|operation|message|request|transaction)": "{0} energy per {1}",

@@ -86,7 +86,7 @@ def write(entries: Sequence[Sequence[Figure]], places: Places) -> list[str]:
     else:
         told = [lead(own) for own in entries[:1]]
         for figures in entries[1:2]:
-            told.append(next((own for own in figures if own.subject == told[0].subject), None) or lead(figures))
+            told.append(lead([own for own in figures if own.subject == told[0].subject] or figures))
         if len(entries) == 1:
             told += [own for own in entries[0] if own is not told[0]][:1]
         clauses = [_of_names(own, places) if own.names else _of_sweep(own, places) for own in told]

@@ -222,7 +222,8 @@ def check(scenario: Any) -> list[str]:
     errors = []
     for key, text in [*(("answer", own) for own in terms_of(tree)), *([("require", requirement)] * bool(requirement))]:
         try:
-            for term in [parse_term(text)] if key == "answer" else parse(text):
+            terms: Sequence[Term | Clause] = [parse_term(text)] if key == "answer" else parse(text)
+            for term in terms:
                 _check_name(term, "devices" in tree)
         except ValueError as error:
             place = getattr(scenario, "core", scenario).locate(key)
