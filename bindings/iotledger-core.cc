@@ -214,6 +214,9 @@ DescribeKeys()
         py::dict row;
         row["key"] = key.GetName();
         row["type"] = GetFormName(key.GetForm());
+        const auto single = key.GetSingleForm();
+        row["single"] = single ? GetFormName(*single) : "";
+        row["alone"] = key.CanStandAlone();
         row["default"] = key.GetDefault();
         row["released"] = GetReleasedDefaults(key.GetName());
         row["range"] = key.GetRange();

@@ -100,9 +100,11 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             "End time of the fault, measured from the same moment as the field at. Default: the "
             "fault never ends.").Optional(),
         Own("faults[].node", Form::TEXT, "leader",
-            "Affected node. A glob such as peer*.org3 selects all matching nodes to which the "
-            "fault can apply. If the glob of a crash matches any peers or orderers, it selects "
-            "only those. leader means the orderer that is the Raft leader at that time."),
+            "Affected node, or a list such as [orderer1, peer1.org2], which is the same as one "
+            "fault for each entry. A glob such as peer*.org3, a role or the name of a device group "
+            "selects all matching nodes to which the fault can apply. If the glob of a crash "
+            "matches any peers or orderers, it selects only those. leader means the orderer that "
+            "is the Raft leader at that time.").As(Shape::NAMES),
     };
     // clang-format on
     for (const auto& fault : faults)

@@ -117,7 +117,11 @@ DescribeDevices()
             "there is one. They then have keys, answer as witnesses, and can verify keys."),
         Own("devices.*.ledger", Form::FLAG, "true",
             "Whether the devices are ledger clients, if the scenario has the section fabric or "
-            "platform. They are assigned round-robin to the organizations."),
+            "platform."),
+        Own("devices.*.organization", Form::TEXT, "",
+            "Name of the organization that issues the devices' identities, such as Org2. They use "
+            "its peers as gateways, round-robin, and its first channel. Default: the devices are "
+            "assigned round-robin to all organizations."),
     };
     // clang-format on
     section.tables = {DeviceRow::Describe(), PublishRow::Describe()};

@@ -44,6 +44,28 @@ CheckDeviceKeys(ScenarioPoint& point, const std::vector<std::string>& nodes)
     }
 }
 
+/// Refuses a group's organization if the ledger lacks it, and warns if the group uses no ledger.
+void
+CheckDeviceOrganization(const ScenarioPoint& point, const ScenarioFields& group)
+{
+    if (!point.Has("deviceLedger") || !group.GetFlag("ledger"))
+    {
+        group.Warn("organization",
+                   group.GetFlag("ledger") ? "no effect without fabric or platform"
+                                           : "no effect with ledger: false");
+        return;
+    }
+    std::vector<std::string> known;
+    for (const auto& organization : point.GetEntries("fabric.organizations"))
+    {
+        known.push_back(organization.GetText("name"));
+    }
+    if (!IsAmong(group.GetText("organization"), known))
+    {
+        group.Refuse("organization", "one of fabric.organizations: " + ListNames(known));
+    }
+}
+
 class DevicesSection : public Section
 {
   public:
@@ -65,7 +87,8 @@ class DevicesSection : public Section
                 static_cast<uint32_t>(entry.GetCount("count")),
                 entry.GetFlag("lastingSession"),
                 entry.GetFlag("keys") && point.Has("keyVerification") && !point.Has("keyLedger"),
-                entry.GetFlag("ledger") && point.Has("deviceLedger")});
+                entry.GetFlag("ledger") && point.Has("deviceLedger"),
+                entry.FindText("organization")});
             devices += group.count;
             clients += group.usesLedger ? group.count : 0;
             if (devices > MOST_DEVICES || clients > MOST_CLIENTS)
@@ -102,6 +125,13 @@ class DevicesSection : public Section
         constexpr double GUESSED_RATE =
             0.2; // [1/s] nobody knows before the run how much a program sends
         const auto& groups = point.Get<DeviceSettings>().groups;
+        for (const auto& entry : point.GetEntries("devices"))
+        {
+            if (entry.Find("organization"))
+            {
+                CheckDeviceOrganization(point, entry);
+            }
+        }
         std::vector<std::string> withKeys;
         for (const auto& group : groups)
         {

@@ -28,6 +28,8 @@ struct DeviceGroup
     bool hasLastingSession;
     bool hasKeys;    //!< they take part in the scenario's key verification
     bool usesLedger; //!< if the scenario has one
+    /// The organization that issues their identities. Empty: all organizations in turn.
+    std::string organization{};
 };
 
 /// The groups of `devices:`, sorted by name. @ingroup iot-ledger

@@ -32,10 +32,13 @@ DescribeFabric()
     section.keys = {
         Attribute("fabric.version", "FabricPeer", "Version").WithChoices({"2.4", "2.5", "3.1"}),
         Structure("fabric.organizations", Shape::LIST,
-            "a list of organisations such as [{ name: Org1, peers: 2 }]",
-            "Organizations and their peers. Default: Org1 and Org2, with two peers each."),
+            "a list of organisations such as [{ name: Org1, peers: 2 }] or [Farm, Mill], or their "
+            "number, from 1 to 1000",
+            "Organizations: a list of entries such as { name: Org1, peers: 2 }, a list of names, "
+            "or a number. 3 means [Org1, Org2, Org3], with one peer each. Default: Org1 and Org2, "
+            "with two peers each.").OrSingle(Form::COUNT).UpTo(MOST_ORGANIZATIONS),
         Own("fabric.organizations[].name", Form::TEXT, "",
-            "Name of the organization, such as Org1.").Required(),
+            "Name of the organization, such as Org1.").Required().MayStandAlone(),
         Own("fabric.organizations[].peers", Form::COUNT, "1",
             "Number of peers in the organization.")
             .UpTo(MOST_SERVERS),

@@ -14,6 +14,8 @@ namespace ns3
 namespace iotledger
 {
 
+constexpr uint32_t MOST_ORGANIZATIONS = 1000; //!< each has a peer at least
+
 SectionDescription DescribeFabric(); //!< @ingroup iot-ledger
 
 /// @return whether a section calls the IoT service platform's chaincode. @ingroup iot-ledger

@@ -183,12 +183,19 @@ SettleAdministrators(ScenarioPoint& point, const LedgerSettings& ledger)
     }
 }
 
-/// Puts an entry for each node in the place of a glob, as stored results of ledgers have it.
+/// Puts an entry for each node in the place of a glob, as stored results of ledgers have it. If a
+/// fault has a list of nodes, which these results never have, the entries stay as they are.
 void
 PrintFaultsByNode(const ScenarioPoint& point, ScenarioValue& printed)
 {
     auto faults = *printed.Find("faults");
     auto& items = faults.items;
+    if (std::any_of(items.begin(), items.end(), [](const auto& item) {
+            return !GetField(item, "node").items.empty();
+        }))
+    {
+        return;
+    }
     items.erase(std::find_if(items.begin(),
                              items.end(),
                              [](const auto& item) { return item.Find("node"); }),
@@ -208,6 +215,7 @@ class FabricSection : public Section
 
     void Expand(ScenarioValue& written, const ScenarioParts& /* parts */) const override
     {
+        ExpandOrganizations(written);
         written = ResolveConfigtx(written);
         const auto* fabric = written.Find("fabric");
         const auto* organizations = written.FindPath("fabric.organizations");

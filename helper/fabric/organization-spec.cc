@@ -6,7 +6,11 @@
 
 #include "organization-spec.h"
 
+#include "ns3/fabric-keys.h"
+#include "ns3/node-group.h"
 #include "ns3/scenario-fields.h"
+#include "ns3/scenario-quantity.h"
+#include "ns3/scenario-schema.h"
 #include "ns3/text-pattern.h"
 
 #include <algorithm>
@@ -125,16 +129,58 @@ GetMspIds(const std::vector<OrganizationSpec>& organizations)
     return mspIds;
 }
 
+void
+ExpandOrganizations(ScenarioValue& scenario)
+{
+    const std::string key = "fabric.organizations";
+    const auto* written = scenario.FindPath(key);
+    if (!written)
+    {
+        return;
+    }
+    auto list = *written;
+    if (written->IsScalar())
+    {
+        const auto count = quantity::ParseCount(written->text).value_or(0);
+        if (count == 0 || count > MOST_ORGANIZATIONS)
+        {
+            RefuseValue(*written, key, ScenarioSchema::Get(key).GetExpected());
+        }
+        if (const auto* file = scenario.FindPath("fabric.configtx"); file && file->text != "none")
+        {
+            RefuseValue(*written,
+                        key,
+                        "a list, as the profile in fabric.configtx sets their number");
+        }
+        list = ScenarioValue::MakeList({});
+        list.location = written->location;
+        for (const auto& name : NameNodes("Org", count))
+        {
+            list.items.emplace_back(*written).text = name;
+        }
+    }
+    for (auto& item : list.items)
+    {
+        if (item.IsScalar())
+        {
+            ScenarioValue entry;
+            entry.location = item.location;
+            entry.Put("name", item);
+            item = std::move(entry);
+        }
+    }
+    scenario.PutPath(key, std::move(list));
+}
+
 std::vector<OrganizationSpec>
 ReadOrganizations(const ScenarioFields& scenario)
 {
-    constexpr std::size_t MOST = 1000; // each has a peer at least
     static const TextPattern unit("[A-Za-z0-9.-]+");
     auto entries = scenario.GetEntries("fabric.organizations");
-    if (entries.empty() || entries.size() > MOST)
+    if (entries.empty() || entries.size() > MOST_ORGANIZATIONS)
     {
         scenario.Refuse("fabric.organizations",
-                        "from 1 to " + std::to_string(MOST) + " organisations",
+                        "from 1 to " + std::to_string(MOST_ORGANIZATIONS) + " organisations",
                         std::to_string(entries.size()));
     }
     std::vector<OrganizationSpec> organizations;

@@ -40,6 +40,10 @@ struct OrganizationSpec
     const std::string& GetRole(uint32_t identity) const; //!< @param identity of a client, from 1
 };
 
+/// Writes `fabric.organizations:` as a list of maps, if it is a number or has names as entries.
+/// @throws ScenarioError @ingroup iot-ledger
+void ExpandOrganizations(ScenarioValue& scenario);
+
 /// Reads `fabric.organizations:`. @throws ScenarioError @ingroup iot-ledger
 std::vector<OrganizationSpec> ReadOrganizations(const ScenarioFields& scenario);
 

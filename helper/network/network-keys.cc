@@ -47,22 +47,24 @@ DescribeNetwork()
             "sites"}),
         Attribute("network.topology.fanOut", "TreeTopology", "FanOut")
             .OnlyWith({{"network.topology.type", "tree"}}),
-        Structure("network.topology.sites", Shape::LIST, "a list of sites",
+        Structure("network.topology.sites", Shape::LIST,
+            "a list of sites such as [{ name: Berlin, nodes: [broker, peer*] }]",
             "List of sites, each with a name and nodes (topology sites).").OnlyWith({sites}),
         Own("network.topology.sites[].name", Form::TEXT, "", "Name of the site.").Required(),
         Structure("network.topology.sites[].nodes", Shape::NODES, globs,
-            "Names or globs of the nodes at the site. A node belongs to the first site that "
+            "Names, globs or roles of the nodes at the site. A node belongs to the first site that "
             "matches.").Required(),
         Structure("network.topology.delays", Shape::OWN,
-            "a symmetric square of times, one row for each site",
-            "One-way delays between the sites, as a symmetric matrix (topology sites).")
+            "a symmetric square of times, one row for each site, or one time for all pairs",
+            "One-way delays between the sites (topology sites): one time for all pairs of sites, "
+            "or a symmetric matrix such as [[0ms, 10ms], [10ms, 0ms]].").OrSingle(Form::TIME)
             .OnlyWith({sites}),
         Own("network.link.profile", Form::TEXT, "",
             "Link profile: wifi, 802.15.4, lte-m, nb-iot, lorawan-backhaul, a file, or none. Other "
             "keys of network.link override the profile's values. network.link applies to every "
             "node that does not use network.trunk: devices, but also peers, orderers, certificate "
-            "authorities and storage servers.")
-            .As(Shape::PROFILE),
+            "authorities and storage servers. Short form: `link: nb-iot`.")
+            .As(Shape::PROFILE).MayStandAlone(),
         Own("network.link.downRate", Form::RATE, "",
             "Downlink data rate, toward the node. Default: the same as rate."),
         Attribute("network.link.jitter", "Radio", "Jitter").Optional(),
@@ -88,11 +90,13 @@ DescribeNetwork()
         Attribute("network.tcp.initialCwnd", "TcpTransport", "InitialCwnd"),
         Attribute("network.tcp.synRetries", "TcpTransport", "SynRetries"),
         Attribute("network.tcp.dataRetries", "TcpTransport", "DataRetries"),
-        Structure("network.links", Shape::LIST, "a list of links",
+        Structure("network.links", Shape::LIST,
+            "a list of links such as [{ nodes: device*, profile: wifi }]",
             "Overrides the link settings of selected nodes. If several entries match a node, later "
             "entries override earlier ones."),
         Structure("network.links[].nodes", Shape::NODES, globs,
-            "Names or globs of the nodes.").Required(),
+            "Names, globs or roles of the nodes. The role of a programmed device is its group.")
+            .Required(),
         Own("network.links[].profile", Form::TEXT, "",
             "Link profile, as in network.link.profile. It replaces all link settings of these "
             "nodes; none gives them a wired link.").As(Shape::PROFILE),

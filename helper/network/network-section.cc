@@ -128,6 +128,37 @@ ExplainAddedNode(const std::string& node)
     return "";
 }
 
+/// Writes one delay for all pairs of sites as a matrix. Within a site there is none.
+void
+ExpandDelays(ScenarioValue& written)
+{
+    const auto delay = GetField(written, DELAYS);
+    if (!delay.IsScalar())
+    {
+        return;
+    }
+    if (!quantity::ParseTime(delay.text))
+    {
+        RefuseValue(delay, DELAYS, DescribeForm(ScenarioForm::TIME) + ", or a symmetric matrix");
+    }
+    constexpr std::size_t MOST_SITES = 300; // each point of a sweep copies the matrix
+    const auto sites = GetField(written, "network.topology.sites").items.size();
+    if (sites > MOST_SITES)
+    {
+        RefuseValue(delay,
+                    DELAYS,
+                    "a matrix for more than " + std::to_string(MOST_SITES) + " sites");
+    }
+    auto matrix = ScenarioValue::MakeList({});
+    matrix.location = delay.location;
+    for (std::size_t site = 0; site < sites; ++site)
+    {
+        matrix.items.push_back(ScenarioValue::MakeList(std::vector(sites, delay)));
+        matrix.items.back().items[site].text = "0s";
+    }
+    written.PutPath(DELAYS, std::move(matrix));
+}
+
 class NetworkSection : public Section
 {
   public:
@@ -136,6 +167,7 @@ class NetworkSection : public Section
     void Expand(ScenarioValue& written, const ScenarioParts& parts) const override
     {
         AddRoleHosts(written, parts);
+        ExpandDelays(written);
     }
 
     void Read(ScenarioPoint& point) const override

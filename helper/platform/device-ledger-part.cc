@@ -59,10 +59,11 @@ class DeviceLedgerPart : public SimulationPart
         {
             if (const auto& own = device.environment; device.group->usesLedger)
             {
-                m_ledger.GetNetwork().AddClient(own.name,
-                                                {{own.name, m_nodes.GetOrganization(number++)}},
-                                                own.node,
-                                                own.machine);
+                m_ledger.GetNetwork().AddClient(
+                    own.name,
+                    {{own.name, GetOrganization(*device.group, number++)}},
+                    own.node,
+                    own.machine);
             }
         }
     }
@@ -75,7 +76,7 @@ class DeviceLedgerPart : public SimulationPart
         {
             if (device.group->usesLedger)
             {
-                Equip(*device.node, number++);
+                Equip(*device.node, *device.group, number++);
                 m_network.connections.Watch(device.environment.node, device.environment.name);
             }
         }
@@ -106,7 +107,13 @@ class DeviceLedgerPart : public SimulationPart
     static constexpr const char* ROUND = "devices";
 
     /// @param number of the client, from 0
-    void Equip(DeviceNode& node, std::size_t number)
+    const std::string& GetOrganization(const DeviceGroup& group, std::size_t number) const
+    {
+        return group.organization.empty() ? m_nodes.GetOrganization(number) : group.organization;
+    }
+
+    /// @param number of the client, from 0
+    void Equip(DeviceNode& node, const DeviceGroup& group, std::size_t number)
     {
         const auto& name = node.GetName();
         node.GetAccess().invoke = [this,
@@ -138,12 +145,12 @@ class DeviceLedgerPart : public SimulationPart
         {
             return;
         }
-        node.GetAccess().call = [this, &name, number](const std::string& service,
-                                                      const std::string& method,
-                                                      const DeviceNode::Texts& arguments,
-                                                      const auto& done) {
+        node.GetAccess().call = [this, &name, &group, number](const std::string& service,
+                                                              const std::string& method,
+                                                              const DeviceNode::Texts& arguments,
+                                                              const auto& done) {
             const auto application =
-                FindApplication({name, service, m_nodes.GetOrganization(number), number});
+                FindApplication({name, service, GetOrganization(group, number), number});
             ++m_pending;
             // A new application has started by then.
             Simulator::Schedule(NanoSeconds(1), [this, application, method, arguments, done] {

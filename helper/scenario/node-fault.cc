@@ -103,6 +103,29 @@ ChooseVictims(const NodeFault& fault,
     return victims.empty() ? matches : victims;
 }
 
+/// @return the names and globs of a fault's field `node`, each with its own location. The resolved
+/// scenario gets them too: with roles expanded, and a single one without a list.
+std::vector<ScenarioValue>
+ReadFaultNodes(ScenarioFields& fault, const ScenarioParts& parts)
+{
+    const auto* node = fault.Find("node");
+    if (!node)
+    {
+        fault.Refuse("node", "a name or a list of names", "[]");
+    }
+    std::vector<ScenarioValue> names;
+    const auto roles = parts.GetRoles();
+    for (const auto& item : node->IsScalar() ? std::vector{*node} : node->items)
+    {
+        for (const auto& glob : ExpandRole(item.text, roles))
+        {
+            names.emplace_back(item).text = glob;
+        }
+    }
+    fault.Edit("node") = names.size() == 1 ? names.front() : ScenarioValue::MakeList(names);
+    return names;
+}
+
 } // namespace
 
 std::vector<NodeFault>
@@ -136,14 +159,15 @@ ReadNodeFaults(ScenarioFields& scenario, const ScenarioParts& parts)
         {
             entry.Refuse("until", "a time after its start, at " + entry.GetText("at"));
         }
-        if (HasNodes(type))
+        if (!HasNodes(type))
         {
-            faults.push_back({type.name,
-                              entry.GetText("node"),
-                              entry.GetLocation("node"),
-                              entry.GetTime("at"),
-                              until,
-                              std::move(fields)});
+            continue;
+        }
+        for (const auto& node : ReadFaultNodes(entry, parts))
+        {
+            fields["node"] = node.text;
+            faults.push_back(
+                {type.name, node.text, node.location, entry.GetTime("at"), until, fields});
         }
     }
     return faults;

@@ -35,7 +35,7 @@ struct NodeFault
 
 /// Finds the FaultType of each entry of `faults:`. Refuses written fields that the type does not
 /// have, and erases their defaults.
-/// @return those that happen to nodes @throws ScenarioError
+/// @return those that happen to nodes, one for each name in a list @throws ScenarioError
 std::vector<NodeFault> ReadNodeFaults(ScenarioFields& scenario, const ScenarioParts& parts);
 
 /// @return a fault for each node that a fault's name or glob matches, and that can suffer it.

@@ -6,11 +6,13 @@
 
 #include "node-selection.h"
 
+#include "ns3/name-list.h"
 #include "ns3/scenario-yaml.h"
 #include "ns3/text-pattern.h"
 
 #include <algorithm>
 #include <fnmatch.h>
+#include <iterator>
 
 namespace ns3
 {
@@ -53,6 +55,23 @@ CouldMatch(const std::string& glob, std::vector<NodeRole> roles)
 
 } // namespace
 
+std::vector<std::string>
+ExpandRole(const std::string& text, const std::vector<NodeRole>& roles)
+{
+    std::vector<std::string> globs;
+    for (const auto& role : roles)
+    {
+        if (role.name == text && !CouldMatch(text, roles))
+        {
+            std::copy_if(role.globs.begin(), // several sections may have the role
+                         role.globs.end(),
+                         std::back_inserter(globs),
+                         [&globs](const auto& glob) { return !IsAmong(glob, globs); });
+        }
+    }
+    return globs.empty() ? std::vector{text} : globs;
+}
+
 NodeSelection::NodeSelection(std::vector<std::string> globs, ScenarioLocation location)
     : m_globs(std::move(globs)),
       m_location(std::move(location))
@@ -72,11 +91,12 @@ NodeSelection::Read(const ScenarioValue& value,
     const auto& items = value.IsScalar() ? single : value.items;
     for (const auto& item : items)
     {
-        if (!item.IsScalar() || !CouldMatch(item.text, roles))
+        const auto globs = ExpandRole(item.text, roles);
+        if (!item.IsScalar() || (globs.front() == item.text && !CouldMatch(item.text, roles)))
         {
             throw ScenarioError(item.location, key, expected, WriteYamlLine(item));
         }
-        selection.m_globs.push_back(item.text);
+        selection.m_globs.insert(selection.m_globs.end(), globs.begin(), globs.end());
     }
     if (selection.m_globs.empty())
     {

@@ -31,7 +31,7 @@ class NodeSelection
     NodeSelection() = default;
     explicit NodeSelection(std::vector<std::string> globs, ScenarioLocation location = {});
 
-    /// Reads one glob or a list of them.
+    /// Reads one glob or a list of them. The name of a role stands for its globs: see ExpandRole.
     /// @throws ScenarioError if there is none, or one that no node could ever match.
     /// @param roles that a scenario has, besides those that sections always have
     static NodeSelection Read(const ScenarioValue& value,
@@ -47,6 +47,10 @@ class NodeSelection
     std::vector<std::string> m_globs;
     ScenarioLocation m_location;
 };
+
+/// @return the globs of the role that @p text names, such as peer or a group of devices; @p text
+/// itself if it names none, or if a node can have that name, as broker. @ingroup iot-ledger
+std::vector<std::string> ExpandRole(const std::string& text, const std::vector<NodeRole>& roles);
 
 /**
  * @ingroup iot-ledger

@@ -10,6 +10,7 @@
 #include "ns3/scenario-schema.h"
 #include "ns3/scenario-yaml.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <stdexcept>
 #include <utility>
@@ -109,8 +110,11 @@ ExpandSection(ScenarioValue& section, const std::string& prefix)
 {
     for (auto& entry : std::exchange(section.entries, {}))
     {
+        const auto* around =
+            ScenarioSchema::Find(prefix + entry.key.substr(0, entry.key.find('.')));
         const bool isDotted = entry.key.find('.') != std::string::npos &&
                               (ScenarioSchema::Find(prefix + entry.key) ||
+                               (around && around->GetShape() == ScenarioShape::NAMED) ||
                                ScenarioSchema::IsSection(prefix + entry.key));
         if (isDotted || (ScenarioSchema::IsSection(prefix + entry.key) && section.Find(entry.key)))
         {
@@ -125,12 +129,16 @@ ExpandSection(ScenarioValue& section, const std::string& prefix)
     for (auto& entry : section.entries)
     {
         const std::string name = prefix + entry.key;
-        if (entry.value.IsScalar() && !ScenarioSchema::Find(name) &&
-            ScenarioSchema::Find(name + ".type"))
+        const auto& fields = ScenarioSchema::GetFields(name);
+        const auto alone = std::find_if(fields.begin(), fields.end(), [&name](const auto& field) {
+            const auto* key = ScenarioSchema::Find(JoinKey(name, field));
+            return key && (field == "type" || key->CanStandAlone());
+        });
+        if (entry.value.IsScalar() && !ScenarioSchema::Find(name) && alone != fields.end())
         {
             ScenarioValue map;
             map.location = entry.value.location;
-            map.Put("type", entry.value);
+            map.Put(*alone, entry.value);
             entry.value = std::move(map);
         }
         else if (ScenarioSchema::IsSection(name) &&

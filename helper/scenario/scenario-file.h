@@ -36,8 +36,8 @@ std::string ReadNamedFile(const std::string& path,
                           std::size_t largest = LARGEST_TEXT_FILE);
 
 /// Replaces short forms: a section that has a type may be given by its type alone, so that
-/// `verification: quorum` stands for `verification: { type: quorum }`. A dotted key stands for maps
-/// within each other.
+/// `verification: quorum` stands for `verification: { type: quorum }`; likewise by a field that
+/// ScenarioKey::MayStandAlone. A dotted key stands for maps within each other.
 void ExpandShortForms(ScenarioValue& scenario);
 
 } // namespace iotledger

@@ -129,6 +129,18 @@ ScenarioKey::NotSwept() const
 }
 
 ScenarioKey
+ScenarioKey::OrSingle(ScenarioForm form) const
+{
+    return With(&ScenarioKey::m_singleForm, std::optional(form));
+}
+
+ScenarioKey
+ScenarioKey::MayStandAlone() const
+{
+    return With(&ScenarioKey::m_canStandAlone, true);
+}
+
+ScenarioKey
 ScenarioKey::OrOwn(std::string kind, std::string parameters) const
 {
     return With(&ScenarioKey::m_ownKind, std::move(kind))
@@ -177,6 +189,18 @@ ScenarioShape
 ScenarioKey::GetShape() const
 {
     return m_shape;
+}
+
+std::optional<ScenarioForm>
+ScenarioKey::GetSingleForm() const
+{
+    return m_singleForm;
+}
+
+bool
+ScenarioKey::CanStandAlone() const
+{
+    return m_canStandAlone;
 }
 
 bool
@@ -246,7 +270,7 @@ ScenarioKey::GetRange() const
     }
     if (m_type.empty())
     {
-        return m_form == ScenarioForm::COUNT
+        return m_singleForm.value_or(m_form) == ScenarioForm::COUNT
                    ? "from " + std::to_string(m_fewest) + " to " + std::to_string(m_most)
                : m_form == ScenarioForm::SIZE ? "from 1B to " + quantity::FormatSize(m_most)
                                               : "";
@@ -264,6 +288,10 @@ ScenarioKey::GetExpected() const
     if (!m_ownKind.empty())
     {
         return "MODULE:NAME of a " + m_ownKind + " in Python, or a registered name";
+    }
+    if (m_shape == ScenarioShape::NAMES && m_expected.empty())
+    {
+        return "a name or a list of names";
     }
     const std::string range = GetRange();
     return !m_expected.empty() ? m_expected

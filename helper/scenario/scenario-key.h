@@ -90,10 +90,18 @@ class ScenarioKey
     ScenarioKey UpTo(uint32_t most) const;     //!< not for attributes
     ScenarioKey FromZero() const;              //!< for a COUNT, not for attributes
     ScenarioKey AtLeast(Time least) const;     //!< for any TIME
-    ScenarioKey As(ScenarioShape shape) const; //!< makes a TEXT a PROFILE or a FILE
+    ScenarioKey As(ScenarioShape shape) const; //!< makes a TEXT a PROFILE, a FILE or NAMES
     ScenarioKey Required() const;              //!< has it refused when it is missing
     ScenarioKey Optional() const;              //!< leaves it out when it is missing or empty
     ScenarioKey NotSwept() const;              //!< has a sweep of it refused
+
+    /// Lets a structure be written as one value of this form, which its section expands. UpTo
+    /// limits a COUNT.
+    ScenarioKey OrSingle(ScenarioForm form) const;
+
+    /// Lets the value of a field be written in place of its map: `link: wifi` for
+    /// `link: { profile: wifi }`. In the entries of a list, the section expands it.
+    ScenarioKey MayStandAlone() const;
 
     /// Lets the value be the name of a part of the user's, besides its choices: see OwnParts.
     /// @param kind name of the OwnKind @param parameters the FREE key beside this one that has the
@@ -114,6 +122,8 @@ class ScenarioKey
     const std::string& GetOwnParameters() const;
     ScenarioForm GetForm() const;
     ScenarioShape GetShape() const;
+    std::optional<ScenarioForm> GetSingleForm() const; //!< @return nothing without OrSingle
+    bool CanStandAlone() const;
     bool IsRequired() const;
     bool IsOptional() const;
     bool IsSweepable() const;
@@ -156,6 +166,8 @@ class ScenarioKey
     bool m_isRequired{false};
     bool m_isOptional{false};
     bool m_isSweepable{true};
+    std::optional<ScenarioForm> m_singleForm;
+    bool m_canStandAlone{false};
 };
 
 } // namespace iotledger

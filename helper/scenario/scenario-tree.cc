@@ -225,8 +225,11 @@ ResolveValue(const ScenarioKey& key,
         return key.GetShape() == ScenarioShape::FREE ? written
                                                      : ResolveNamed(key, written, name, parts);
     case ScenarioShape::NODES:
-        NodeSelection::Read(written, name, parts ? parts->GetRoles() : std::vector<NodeRole>());
-        return ResolveList(key, written, name, parts);
+        value =
+            NodeSelection::Read(written, name, parts ? parts->GetRoles() : std::vector<NodeRole>())
+                .Write();
+        value.location = written.location;
+        return value;
     default:
         return written.kind == Kind::MAP && ScenarioSchema::IsSection(key.GetName())
                    ? ResolveMap(written, key.GetName(), name, parts)

@@ -142,7 +142,7 @@ def name_all(names: Any, organizations: Mapping[str, str]) -> str:
 
 
 def organizations_of(tables: Tables, number: int) -> dict[str, str]:
-    """The organisation of each client, application and provider at a point, as the simulator spreads them."""
+    """The organisation of each client, application and provider at a point, and of devices whose group names one."""
     point = next(point for point in tables.points if point.number == number)
     path = Path(tables.folder, point.folder, "scenario.yaml")
     scenario = yaml_value(point.yaml or (path.read_text(encoding="utf-8") if path.is_file() else "")) or {}
@@ -153,6 +153,9 @@ def organizations_of(tables: Tables, number: int) -> dict[str, str]:
         chosen = [group.get(key) for group in groups_of(scenario, "platform", f"{role}s")
                   for _ in range(int(group.get("count", 1)))]
         own.update({f"{role}{place}": name for place, name in enumerate(chosen, 1)})
+    for name, group in (scenario.get("devices") or {}).items():
+        if isinstance(group, Mapping) and group.get("organization") and group["ledger"]:
+            own.update({f"{name}{place}": group["organization"] for place in range(1, int(group["count"]) + 1)})
     return {name: (chosen if isinstance(chosen, str) else " and ".join(chosen)) if chosen
             else names[(int(NAME.fullmatch(name)[2]) - 1) % len(names)] for name, chosen in own.items()} if names else {}
 

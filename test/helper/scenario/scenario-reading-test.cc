@@ -224,8 +224,8 @@ TEST(Scenario, WrongValuesNameLineKeyAndWhatWasExpected)
     EXPECT_ERROR("keyVerification:\n  devices: [3]\n",
                  "f.yaml:2: keyVerification.devices: expected a whole number, ");
     EXPECT_ERROR("keyVerification:\n  devices:\n", "f.yaml:2: keyVerification.devices: expected");
-    EXPECT_ERROR(MINIMAL + "network:\n  link: 5ms\n",
-                 "f.yaml:3: network.link: expected a map of keys and values, got '5ms'");
+    EXPECT_ERROR(MINIMAL + "network:\n  trunk: 5ms\n",
+                 "f.yaml:3: network.trunk: expected a map of keys and values, got '5ms'");
     EXPECT_ERROR(MINIMAL + "seed: 0\n", "f.yaml:2: seed: expected a whole number, from 1");
     EXPECT_EQ(ErrorOf(MINIMAL + "seed: 4294944442\n"), ""); // the most that ns-3 takes
     EXPECT_EQ(ErrorOf(MINIMAL + "seed: 4294944443\n"),

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Random scenarios of programmed devices that publish and subscribe, alone or beside telemetry."""
+"""Random scenarios of programmed devices that publish and subscribe, alone or with telemetry or a ledger."""
 
 from __future__ import annotations
 
@@ -28,11 +28,17 @@ class DeviceDraw(Draw):
                                           interval=duration / source.randint(2, 20), burst=source.choice((1, 1, 30)),
                                           is_numbered=self.chance(0.5)),
             "devices.listener": self._group("listener", topics=self.some(list(FILTERS))[:2])}
-        nodes = ["broker", "broker*", "talker1", "listener1", "listener*"]
+        nodes = ["broker", "broker*", "talker1", "listener1", "listener*", "talker"]
         if self.chance(0.3):
             base |= {"traffic.duration": f"{duration}s",
                      "traffic.publishers": [{"topic": "plant/{node}", "interval": f"{duration * 100}ms", "count": 2}]}
             nodes += ["publisher1", "subscriber1"]
+        if self.chance(0.2):
+            organizations = source.randint(1, 3)
+            base |= {"fabric": {"organizations": organizations, "orderers": 1},
+                     "devices.duration": f"{min(duration, 20)}s",
+                     "devices.writer": {"program": f"{PROGRAMS.stem}:writer", "count": source.randint(1, 3),
+                                        "organization": f"Org{source.randint(1, organizations)}"}}
         super().__init__(source, base)
         for key, value in (("mqtt.bridgedBrokers", source.randint(1, 3)), ("mqtt.maxQueuedMessages", 5),
                            ("mqtt.keepAlive", "2s")):

@@ -116,6 +116,10 @@ class Draw:
         """At least one of the items, each once."""
         return self.source.sample(items, self.source.randint(1, len(items)))
 
+    def victims(self, nodes: list[str]) -> str | list[str]:
+        """The field `node` of a fault: one of these, or a list of some."""
+        return self.some(nodes)[:3] if self.chance(0.3) else self.source.choice(nodes)
+
     def structures(self, roles: list[str], nodes: list[str]) -> dict[str, Callable[[], Any]]:
         """The structures that all scenarios have, over these nodes."""
 
@@ -138,7 +142,7 @@ class Draw:
                     delays[row][column] = delays[column][row] = delay
             names = [{"name": f"S{site}", "nodes": self.some(nodes)} for site in range(1, count)]
             return {"type": "sites", "sites": [*names, {"name": "rest", "nodes": "*"}],
-                    "delays": delays}
+                    "delays": delays[-1][0] if self.chance(0.3) else delays}
 
         return {"hosts": hosts, "network.links": links, "network.topology": sites, "faults": lambda: self.outages(nodes)}
 
@@ -147,7 +151,7 @@ class Draw:
         faults = []
         for _ in range(self.source.randint(1, 3)):
             kind, at = self.source.choice(("crash", "restart", "link-down")), self.source.choice((0, 0.1, 1, 3, 10))
-            faults.append({"type": kind, "at": f"{at}s", "node": self.source.choice(nodes)})
+            faults.append({"type": kind, "at": f"{at}s", "node": self.victims(nodes)})
             if kind != "restart" and self.chance(0.7):
                 faults[-1]["until"] = f"{at + self.source.choice((0.5, 5, 30))}s"
         return faults

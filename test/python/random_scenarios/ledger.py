@@ -42,10 +42,14 @@ class LedgerDraw(Draw):
             "workload.clients": self.workers + source.choice((0, 1, 5)),
         }
         self.source = source
+        self.organizations = organizations = base["fabric.organizations"]
+        if self.chance(0.3):  # by their number or their names, which gives each a peer
+            self.organizations = [{**own, "peers": 1} for own in organizations]
+            base["fabric.organizations"] = source.choice((len(organizations), [own["name"] for own in organizations]))
         base["workload.rounds"] = self._rounds(chaincode)
         super().__init__(source, base)
         self.peers = [f"peer{peer}.{organization['name'].lower()}"
-                      for organization in base["fabric.organizations"]
+                      for organization in self.organizations
                       for peer in range(1, organization["peers"] + 1)]
         self.orderers = [f"orderer{number}" for number in
                          range(1, int(base["fabric.orderers"]) + 1)]
@@ -121,7 +125,7 @@ class LedgerDraw(Draw):
     def _policy(self) -> str:
         """A signature policy over the organisations."""
         names = self.some([f"'{organization['name']}MSP.peer'"
-                           for organization in self.settings["fabric.organizations"]])
+                           for organization in self.organizations])
         least = self.source.randint(1, len(names))
         return f"OutOf({least}, {', '.join(names)})"
 
@@ -136,10 +140,10 @@ class LedgerDraw(Draw):
         for _ in range(self.source.randint(1, 3)):
             at = self.source.choice((0, 1, 3, 10))
             kind, nodes, variant = self.source.choice(kinds)
-            fault = {"type": kind, "at": f"{at}s", "node": self.source.choice(nodes)}
+            fault = {"type": kind, "at": f"{at}s", "node": self.victims(nodes)}
             if variant:
                 fault[variant] = values.draw(self.rows[f"faults[].{variant}"], self.source)
-            if kind == "expire" and any((kind, fault["node"]) == (other["type"], other["node"]) for other in faults):
+            if kind == "expire" and any(other["type"] == kind for other in faults):
                 continue  # a certificate expires once
             if kind not in ("revoke", "expire") and self.chance(0.6):
                 fault["until"] = f"{at + self.source.choice((1, 5, 30))}s"

@@ -22,3 +22,10 @@ async def listener(node, topics, qos):
     node.record(subscribed=1)
     while await node.receive():
         node.record(got=1)
+
+
+async def writer(node):
+    """Creates an asset on the ledger every few seconds."""
+    while True:
+        await node.sleep(3)
+        await node.submit("CreateAsset", f"{node.name}-{node.now}", "blue", 5, node.name, 300)
