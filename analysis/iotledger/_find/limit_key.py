@@ -5,10 +5,11 @@
 
 from __future__ import annotations
 
+import contextlib
 import copy
 import math
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import takewhile
 from typing import Any, Mapping, Sequence
 
@@ -17,7 +18,10 @@ import yaml
 from .. import _core
 from .._base.points import parse_quantity
 from .._runs import key_places
+from .._runs.key_places import Place
 from .._runs.scenario import Scenario
+
+Steps = tuple[str | int, ...]  # as a `Place` has them
 
 # The units in which values are written, by base unit, the greatest first.
 UNITS = {"s": ((1.0, "s"), (1e-3, "ms"), (1e-6, "us"), (1e-9, "ns")), "": ((1.0, ""),), "B": ((1.0, "B"),),
@@ -27,6 +31,8 @@ BASES = {"time": "s", "size": "B", "rate": "bit/s", "count": "", "number": ""}  
 RELIEVING = re.compile(r".*\.(interval|period|pause|rate|cores|speed|threads|workers|\w+Bandwidth|queue|\w+Buffer"
                        r"|max(Inflight|Queued|Connections)\w*|bridgedBrokers)")
 FIRST = {"s": 1e-3, "B": 1024.0, "bit/s": 1e6, "": 1e-3}  # where the search begins if the key is 0
+# For the number of organizations. Each adds an endorsement that all others check, so the cost grows with its square.
+COUNT_STRIDE = 2.0
 
 
 def tree_of(scenario: Scenario) -> dict[str, Any]:
@@ -37,39 +43,66 @@ def tree_of(scenario: Scenario) -> dict[str, Any]:
 
 @dataclass(frozen=True)
 class Key:
-    """A key that holds a number. In a list, it may stand for the same field of several entries."""
+    """A key that holds a number. It may stand for the same field of several entries or groups, which keep their
+    proportions. Its value is then the total of their counts, or the greatest of their other values."""
 
     name: str
-    places: tuple[tuple[str | int, ...], ...]
+    places: tuple[Steps, ...]
     unit: str  # of UNITS
     is_whole: bool
     least: float
     greatest: float
     value: float  # in the scenario
+    groups: tuple[str, ...] = ()  # the name of the key at each place, if there are several
+    weights: tuple[float, ...] = ()  # their proportions; none: each place has the key's value
+    is_total: bool = False
+    stride: float = math.inf  # a new load is at most this many times the greatest so far
 
     @classmethod
     def of(cls, scenario: Scenario, written: str) -> Key:
         """Finds a key by its name, or by enough of it. @throws ValueError if there is no one such number"""
         tree = tree_of(scenario)
-        found = key_places.find(tree, written, scenario.core.written)
+        scaled = _scaled(key_places.match(tree, written, scenario.core.written), written)
+        found = scaled or key_places.find(tree, written, scenario.core.written)
         if not found:
             plain = re.sub(r"\[.*?\]", "", written)
-            scenario.copy().core.set(plain, "1", "Scenario.set")  # it knows which key may have been meant
+            if "*" not in plain:
+                scenario.copy().core.set(plain, "1", "Scenario.set")  # it knows which key may have been meant
             raise ValueError(f"{written}: expected a key that has a value in this scenario; give it one to begin with")
-        name = key_places.spell(found[0], tree) if len(found) == 1 else found[0].key
-        row = next((row for row in _core.schema() if re.fullmatch(
-            re.escape(row["key"].replace("[]", "")).replace(r"\*", "[^.]+"), found[0].key)), {"type": "", "range": ""})
-        text = found[0].text or ""
+        if found[0].key in key_places.singles():
+            _check_single(scenario, tree, found[0])
+        each = [cls._at(place, key_places.spell(place, tree)) for place in found]
+        if len(each) == 1:
+            return each[0]
+        key = replace(each[0], name=found[0].key, places=tuple(place.steps for place in found),
+                      groups=tuple(own.name for own in each))
+        if not scaled:
+            return key
+        if len({own.unit for own in each}) > 1:
+            raise ValueError(f"{written}: expected values of one unit, got {', '.join(str(own.text) for own in found)}")
+        values = tuple(own.value for own in each)
+        key = replace(key, name=_pattern(found) or written, is_whole=all(own.is_whole for own in each),
+                      value=max(values), weights=values if any(values) else (1.0,) * len(values))
+        if not all(map(_is_count, found)):
+            return key
+        return replace(key, is_total=True, value=sum(values), least=sum(map(bool, key.weights)),
+                       greatest=key.greatest * sum(key.weights) // max(key.weights))
+
+    @classmethod
+    def _at(cls, place: Place, name: str) -> Key:
+        row = _row(place)
+        kind, text = row.get("single") or row["type"], place.text or ""
         quantity = parse_quantity(text)
-        if quantity is None or row["type"] not in (*BASES, "", "text"):
+        if quantity is None or kind not in (*BASES, "", "text"):
             raise ValueError(f"{name}: expected a key that holds a number, got '{text}'")
-        unit = BASES.get(row["type"], quantity[1])
-        is_whole = unit == "B" or row["type"] == "count" or (
-            row["type"] not in BASES and text.isdecimal() and not name.lower().endswith("tps"))
+        unit = BASES.get(kind, quantity[1])
+        is_whole = unit == "B" or kind == "count" or (
+            kind not in BASES and text.isdecimal() and not name.lower().endswith("tps"))
         ends = [number[0] for word in row["range"].split() if (number := parse_quantity(word))]
         least = max(ends[0] if ends else 0.0, 1.0 if is_whole or unit == "bit/s" else 1e-9)
-        return cls(name, tuple(place.steps for place in found), unit, is_whole, least,
-                   ends[1] if len(ends) > 1 else 1e9 if unit != "bit/s" else 1e13, quantity[0])
+        return cls(name, (place.steps,), unit, is_whole, least,
+                   ends[1] if len(ends) > 1 else 1e9 if unit != "bit/s" else 1e13, quantity[0],
+                   stride=COUNT_STRIDE if row.get("single") == "count" else math.inf)
 
     @property
     def is_relieving(self) -> bool:
@@ -94,11 +127,34 @@ class Key:
         number = value / factor
         return f"{round(number) if math.isclose(number, round(number)) else float(f'{number:.9g}')}{unit}"
 
+    def split(self, value: float) -> list[float]:
+        """The value at each place."""
+        if self.is_total:
+            return list(apportion(round(value), self.weights))
+        if not self.weights:
+            return [value] * len(self.places)
+        return [self.near(value * weight / max(self.weights)) if weight else 0.0 for weight in self.weights]
+
+    def by_group(self, value: float) -> dict[str, float]:
+        """The value of each entry or group, by its own key. Empty if the key has a single place."""
+        return dict(zip(self.groups, self.split(value)))
+
+    def tell(self, value: float) -> str:
+        """A value with what it means for each group: `200 in total (de 120, pl 80)`."""
+        if not self.weights and not (self.groups and self.name.endswith(".count")):
+            return self.write(value)
+        words = zip(*(name.split(".") for name in self.groups))
+        first = next(number for number, own in enumerate(words) if len(set(own)) > 1)
+        each = ", ".join(f"{name.split('.')[first]} {self.write(own)}" for name, own in self.by_group(value).items())
+        if self.weights:
+            return f"{self.write(value)}{' in total' * self.is_total} ({each})"
+        return f"{self.write(value)} ({each}; {self.write(value * len(self.places))} in total)"
+
     def put(self, tree: dict[str, Any], value: float) -> dict[str, Any]:
         """A resolved scenario with this value."""
         tree = copy.deepcopy(tree)
-        for steps in self.places:
-            at(tree, steps[:-1])[steps[-1]] = self.write(value)
+        for steps, own in zip(self.places, self.split(value)):
+            at(tree, steps[:-1])[steps[-1]] = self.write(own)
         return tree
 
     def settings(self, tree: Mapping[str, Any]) -> dict[str, Any]:
@@ -111,6 +167,59 @@ class Key:
             names = names[:1 if names == ["workload", "rounds"] else length]
             found[".".join(names)] = at(tree, names)
         return found
+
+
+def apportion(total: int, weights: Sequence[float]) -> list[int]:
+    """Divides a total in proportion by Webster's method, in which no part shrinks as the total grows.
+
+    Each weight above 0 gets at least 1.
+    """
+    sure = (total - 2 * len(weights)) / sum(weights)
+    parts = [max(int(sure * weight), 1) if weight else 0 for weight in weights]
+    for _ in range(total - sum(parts)):
+        parts[max(range(len(parts)), key=lambda own: weights[own] / (parts[own] + 0.5))] += 1
+    return parts
+
+
+def _row(place: Place) -> Mapping[str, Any]:
+    """What the schema says of a place. It does not know the parameters of plug-ins and the options of rounds."""
+    return next((row for row in _core.schema() if re.fullmatch(
+        re.escape(row["key"].replace("[]", "")).replace(r"\*", "[^.]+"), place.key)), {"type": "", "range": ""})
+
+
+def _is_count(place: Place) -> bool:
+    """Whether it is the number of nodes in a group."""
+    return place.steps[-1] == "count" and bool(_row(place).get("key", "").endswith(("[].count", "*.count")))
+
+
+def _scaled(found: list[Place], written: str) -> list[Place]:
+    """The places that are scaled in proportion: those that * selects, or the counts of a section's groups.
+
+    Without *, entries of a list that have the same value keep sharing it.
+    """
+    counts = [place for place in found if _is_count(place)]
+    if "*" in written:
+        return counts if counts and "parameters" not in written.lower() else found
+    is_shared = len({(place.key, place.text) for place in found}) == 1
+    return found if counts == found and len({_row(place)["key"] for place in found}) == 1 and not is_shared else []
+
+
+def _pattern(found: Sequence[Place]) -> str:
+    """The key of several places, with * where they differ: `devices.*.count`. Empty if they differ in depth."""
+    if len({tuple(map(type, place.steps)) for place in found}) > 1:
+        return ""
+    steps = zip(*(place.steps for place in found))
+    return "".join(("[{}]" if isinstance(own[0], int) else ".{}").format(own[0] if len(set(own)) == 1 else "*")
+                   for own in steps)[1:]
+
+
+def _check_single(scenario: Scenario, tree: Mapping[str, Any], place: Place) -> None:
+    """Refuses a list that has more to it than one value can say: the search would drop that. @throws ValueError"""
+    with contextlib.suppress(ValueError):  # other keys name its entries
+        if at(tree_of(scenario.at_point({place.key: place.text})), place.steps) == at(tree, place.steps):
+            return
+    raise ValueError(f"{place.key}: expected one value to search from, got a list that none stands for; "
+                     f"replace it, as by --set {place.key}={place.text}")
 
 
 def at(tree: Any, steps: Sequence[str | int]) -> Any:

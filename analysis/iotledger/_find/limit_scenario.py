@@ -96,7 +96,7 @@ class Variants:
         settings: dict[str, Any] = dict(changes)
         before = [limit_length.written_round(own) for own in self._rounds(tree)]
         if stretch and all(self._is_free(f"workload.rounds{field}") for field in ("", ".txNumber", ".txDuration")):
-            changes.update(self._fit_rounds(tree, value, stretch))
+            changes.update(self._fit_rounds(tree, stretch))
         gains = [limit_length.written_round(own) - length for own, length in zip(self._rounds(tree), before)]
         settings.update(self._key.settings(tree))
         return Variant(value, self._scenario.at_point(settings), changes, tree,
@@ -123,10 +123,12 @@ class Variants:
     def _rounds(self, tree: Tree) -> list[Tree]:
         return [at(tree, steps[:3]) for steps in self._round_places()]
 
-    def _fit_rounds(self, tree: Tree, value: float, stretch: float) -> Iterator[tuple[str, str]]:
+    def _fit_rounds(self, tree: Tree, stretch: float) -> Iterator[tuple[str, str]]:
         """Has rounds whose rate is searched last for some time: a few transactions at a high rate are only a burst."""
         for steps in self._round_places():
-            rounds, place = tree["workload"]["rounds"], int(steps[2])
+            rounds, place, value = tree["workload"]["rounds"], int(steps[2]), number(at(tree, steps))
+            if not value:  # of several rounds that are scaled together
+                continue
             written = limit_length.written_round(rounds[place])
             needed = limit_length.of_round(tree, value, written, self._demand)
             if needed <= written <= stretch * needed + 1:

@@ -62,6 +62,8 @@ class Limit:
     """The output of the command `find`."""
     confirmed: bool = False
     """Whether the unmodified scenario met the condition with `value`. If not, `text` says what was run."""
+    groups: Mapping[str, float] = field(default_factory=dict)
+    """If the key stands for several groups or entries: the value of each at the limit, by its own key."""
 
     def __str__(self) -> str:
         return self.text
@@ -166,8 +168,9 @@ class Search:
         return 1 / value if self._is_least else value
 
     def _next(self, trials: Sequence[Trial], left: int, misses: int | None = None) -> list[float]:
+        farthest = self.key.stride * max(map(self._load, self._verdicts))
         loads = limit_search.next_loads([self._for_search(own) for own in trials], max(left, 0),
-                                        lambda load: self._load(self.key.near(self._load(load))), misses)
+                                        lambda load: self._load(self.key.near(self._load(min(load, farthest)))), misses)
         return [] if self._refusal else [self.key.near(self._load(load)) for load in loads]
 
     def _fitting(self, values: Sequence[float], runner: Runner) -> list[Variant]:
@@ -229,6 +232,8 @@ class Search:
                 use = load.fullest(own.outcome.uses, family)
                 row.update({f"fullest_{family}": use and use.node, f"{family}_busy": use and f"{use.busy:.4g}"})
             rows.append({**row, "folder": own.plan.out.relative_to(out), "as_written": int(verdict.is_as_written)})
+            if self.key.weights:
+                rows[-1].update({name: self.key.write(each) for name, each in self.key.by_group(own.value).items()})
         text = io.StringIO()
         writer = csv.DictWriter(text, list(rows[0]), lineterminator="\n")
         writer.writeheader()
@@ -256,7 +261,8 @@ class Search:
             sweeps.execute(best.plan, replace=True)  # its run is there: this makes the report
         return Limit(self.key.name, best.value if best else None, over.value if over else None, cause.kind, cause.text,
                      raised, columns.read(runner.out / TABLE), Result(best.plan.out) if best else None,
-                     "\n".join(lines), bool(best and self._verdicts[best.value].is_as_written))
+                     "\n".join(lines), bool(best and self._verdicts[best.value].is_as_written),
+                     self.key.by_group(best.value) if best else {})
 
     def _explain(self, over: Trial, under: Trial | None, runner: Runner) -> limit_cause.Cause:
         quick = self._quick.get(over.value, over)
@@ -293,7 +299,7 @@ class Search:
             span = f"from {write(min(values))} to {write(max(values))}"
             more = "; more tries may find one" if over and self._can_scale(over.value, 0.5) else ""
             return f"no limit: {self._condition} holds with no {name} {span}{'' if self._refusal else more}"
-        holds = f"{self._condition} holds {'down' if self._is_least else 'up'} to {name} {write(best.value)}"
+        holds = f"{self._condition} holds {'down' if self._is_least else 'up'} to {name} {self.key.tell(best.value)}"
         if not over:
             why = "more tries may find one" if self._can_scale(best.value, 2) else "the key goes no further"
             return f"no limit: {holds}; {self._refusal or why}"
@@ -322,7 +328,7 @@ def find(scenario: ScenarioLike, key: str, condition: str, *, start: float | str
     Args:
         scenario: A `Scenario`, a file, or a dict with the structure of a scenario file. Its sweep is ignored.
         key: A key with a numeric value, or an unambiguous part of its name. In a list, select the entry:
-            `workload.rounds[create].tps`.
+            `workload.rounds[create].tps`. `devices.*.count` scales groups in proportion; the limit is their total.
         condition: Clauses joined by `and`, on latency, loss, success, throughput, cpu, link, disk, memory, or any
             quantity of the summary: `p99 latency < 250ms and broker cpu < 70%`.
         start: The first value to try. Default: the scenario's value.

@@ -39,6 +39,19 @@ def lists() -> frozenset[str]:
     return frozenset(row["key"].partition("[]")[0] for row in _core.schema() if "[]" in row["key"])
 
 
+@cache
+def singles() -> dict[str, str]:
+    """The lists that may be written as one value, each with the type of that value."""
+    return {row["key"]: row["single"] for row in _core.schema() if row.get("single")}
+
+
+def _as_single(key: str, entries: list[Any]) -> str | None:
+    """The one value that comes closest to a list: the number of its entries, or a time off a matrix's diagonal."""
+    if key not in singles() or not entries:
+        return None
+    return str(len(entries) if singles()[key] == "count" else entries[0][-1])
+
+
 def _places(value: Any, above: Place = Place((), (), None)) -> Iterator[Place]:
     if isinstance(value, dict):
         if above.key in lists() and isinstance(above.steps[-1], str):
@@ -48,7 +61,7 @@ def _places(value: Any, above: Place = Place((), (), None)) -> Iterator[Place]:
         for key, own in value.items():
             yield from _places(own, Place((*above.steps, key), (*above.words, frozenset([key.lower()])), None))
     elif isinstance(value, list):
-        yield above
+        yield above._replace(text=_as_single(above.key, value) if isinstance(above.steps[-1], str) else None)
         for number, own in enumerate(value):
             names = [str(own[key]).lower() for key in ("label", "name") if isinstance(own, dict) and key in own]
             words = (*above.words, frozenset([str(number), *names]))
@@ -73,12 +86,11 @@ def spell(place: Place, tree: Any) -> str:
     return text[1:]
 
 
-def find(tree: Any, written: str, given: Collection[str], is_single: bool = True) -> list[Place]:
-    """The places of one key; several if it is the same field of several entries, none if the scenario lacks it.
+def match(tree: Any, written: str, given: Collection[str], is_single: bool = True) -> list[Place]:
+    """All places that a key may mean.
 
     @param tree a resolved scenario, each value as its text @param given keys that were written, not defaults
-    @param is_single whether it has to be a single value, the same at all places
-    @throws ValueError if it is ambiguous, or names an entry that is not there
+    @param is_single whether it has to be a single value @throws ValueError if it names an entry that is not there
     """
     places = [place for place in _places(tree) if place.text is not None or not is_single]
     words = WORD.findall(written.lower()) or [""]
@@ -89,6 +101,16 @@ def find(tree: Any, written: str, given: Collection[str], is_single: bool = True
         plain = re.sub(r"\[.*?\]", "", written).lower().split(".")
         if others := [spell(place, tree) for place in places if _fits(plain, place)]:
             raise ValueError(f"{written}: expected an entry that this scenario has, as in {', '.join(others[:4])}")
+    return found
+
+
+def find(tree: Any, written: str, given: Collection[str], is_single: bool = True) -> list[Place]:
+    """The places of one key; several if it is the same field of several entries, none if the scenario lacks it.
+
+    @param is_single whether it has to be a single value, the same at all places
+    @throws ValueError if it is ambiguous, and as `match` does
+    """
+    found = match(tree, written, given, is_single)
     if len({(place.key, place.text if is_single else None) for place in found}) > 1:
         raise ValueError(f"{written}: expected one key, found "
                          f"{', '.join(spell(place, tree) for place in found[:4])}{' …' * (len(found) > 4)}")
@@ -101,6 +123,11 @@ def set_key(core: _core.Scenario, key: str, text: str, source: str) -> str:
     @param text YAML @param source stands for the file in errors @return the key's full name, without entries
     @throws ScenarioError; the scenario stays as it was
     """
+    if keys := _each_named(core, key):
+        for scenario in (copy.copy(core), core):  # the copy refuses first
+            for own in keys:
+                scenario.set(own, text, source)
+        return key
     if key.startswith("sweep.") or "[" not in key:
         try:
             core.set(key, text, source)
@@ -147,6 +174,15 @@ def set_key(core: _core.Scenario, key: str, text: str, source: str) -> str:
             core.set(whole, _text_of(node), source)
             return name
     raise _core.ScenarioError(f"{source}: {key}: expected a list that can be set without changing the sweep")
+
+
+def _each_named(core: _core.Scenario, key: str) -> list[str]:
+    """The key for each group or host, if it has * for the name, as `devices.*.count` does."""
+    section, star, field = key.partition(".*.")
+    if not star or not any(row["key"].startswith(section + star) for row in _core.schema()):
+        return []
+    named = yaml.load(core.to_yaml(), yaml.BaseLoader).get(section, {})
+    return [f"{section}.{name}.{field}" for name, own in named.items() if isinstance(own, dict)]
 
 
 def _targets(tree: Any, key: str) -> list[tuple[str | int, ...]]:
