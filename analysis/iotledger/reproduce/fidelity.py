@@ -38,6 +38,7 @@ SMALL = {"keyVerification": {"keyVerification.devices": 10, "keyVerification.rou
          "fabric": {"workload.maxTxNumber": 100, "workload.maxTxDuration": "10s"},
          "platform": {"platform.duration": "20s"}}
 OWN_SMALL = {"broker-restart": {"traffic.publishers.count": 200},
+             "cold-chain": {f"devices.{group}.count": 20 for group in ("de", "fr", "pl")},
              "lossy-links": {"network.link.loss": 0.01, "keyVerification.devices": 20,
                              "keyVerification.payload": "1KB", "keyVerification.rounds": 100},
              "sscp-devices": {"keyVerification.topics.subscribersPerTopic": 10},
@@ -128,7 +129,7 @@ def simulate(names: Sequence[str], out: Path, jobs: int | None, repetitions: int
         for fidelity in FIDELITIES:
             of_point = scenario.copy().set("network.fidelity", fidelity)
             points.append(Point(len(points) + 1, {}, f"{name}-{fidelity}", of_point.to_yaml(),
-                                cost=expected_seconds(of_point.core)))
+                                cost=expected_seconds(of_point.core), own_parts=of_point.core.own_parts))
     if points:
         plan = sweeps.plan_points(points, repetitions, out)
         with sweeps.locked(out):
