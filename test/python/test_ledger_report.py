@@ -144,8 +144,8 @@ def test_throughput_over_time_has_the_faults_on_the_scenarios_clock(made_once):
 
 def test_elections_and_crashes_are_listed_and_refusals_counted(made_once):
     words = [word for word in page_of(made_once).words if word.strip()]
-    assert words.count("leader-elected") == 6 + 1 and words.count("refused") == 1
-    assert words[words.index("refused") + 1] == "240"
+    assert words.count("leader-elected") == 6 + 3
+    assert [words[place + 1] for place, word in enumerate(words) if word == "refused"] == ["80"] * 3  # of each point
 
 
 def test_events_are_told_at_the_times_of_the_scenario(made_once):
@@ -308,7 +308,7 @@ def test_a_run_with_both_has_the_sections_and_quantities_of_both(tmp_path, capsy
     report.print_summary(tables_of(ledger))
 
     text = (ledger / "report.html").read_text(encoding="utf-8")
-    assert re.findall("<h1>(.*)</h1>", text) == ["x", "Key verification", "Ledger", "System"]
+    assert re.findall("<h1>(.*)</h1>", text) == ["Key verification", "Ledger", "System"]
     plots = [plot.split("-", 1)[1] for plot in plots_of(ledger)]  # without the number of the chapter
     assert plots.count("distribution") == 2 and {"parts-all", "stages-1", "resources-1"} <= set(plots)
     both = pandas.read_csv(ledger / "summary.csv")["quantity"]

@@ -33,7 +33,7 @@ class Page(HTMLParser):
     def handle_starttag(self, tag, attributes):
         self.open.append(tag)
         self.loads += [value for name, value in attributes
-                       if name in ("src", "href", "srcset", "data", "action")]
+                       if name in ("src", "href", "srcset", "data", "action") and not value.startswith("#")]
 
     def handle_endtag(self, tag):
         while self.open and self.open.pop() != tag:
@@ -41,10 +41,16 @@ class Page(HTMLParser):
 
     def handle_data(self, data):
         kinds = {"script": self.scripts, "style": self.styles}
-        kinds.get(self.open[-1] if self.open else "", self.words).append(data)
+        if "nav" not in self.open:
+            kinds.get(self.open[-1] if self.open else "", self.words).append(data)
 
     @property
     def plots(self):
+        """The figures below the first screen."""
+        return [plot for plot in self.all_plots if not plot["id"].startswith("answer-")]
+
+    @property
+    def all_plots(self):
         """The figures embedded in the page."""
         return [json.loads(script[len("plots.push("):-len(");")]) for script in self.scripts
                 if script.startswith("plots.push(")]
@@ -162,7 +168,7 @@ def test_figures_leave_their_ground_to_the_page(swept):
 
 def test_one_is_no_plural(tmp_path):
     words = page_of(run_sweep(tmp_path, "keyVerification: {devices: 2, rounds: 0}\n")).words
-    assert {"point", "repetition", "operations"} <= set(words) and "points" not in words
+    assert "operations" in words and any(" · 1 repetition · " in word for word in words)
 
 
 def test_slowest_operations_are_listed_with_their_parts(swept):
@@ -181,7 +187,7 @@ def test_an_axis_of_words_keeps_their_order(tmp_path):
     text = "sweep: {keyVerification.protocol: [sscp, mtp, another]}\n"
     plot = page_of(run_sweep(tmp_path, text)).plots[0]
     assert plot["layout"]["xaxis"]["ticktext"] == ["sscp", "mtp", "another"]
-    assert plot["data"][-1]["x"] == [0, 1, 2]
+    assert [(trace["type"], trace["x"]) for trace in plot["data"]] == [("bar", [0, 1, 2])]
 
 
 def test_failures_are_counted_and_all_lost_still_makes_a_page(tmp_path):
@@ -317,8 +323,9 @@ def test_names_of_faults_do_not_run_into_each_other():
     faults = [(10, "crash a"), (10, "crash b"), (11, "crash c"), (50, "restart a")]
     layout = report_figures.over_time([trace], "", {}, faults)["layout"]
     assert [line["x0"] for line in layout["shapes"]] == [10, 10, 11, 50]  # each has its line
-    names = [(name["x"], name["text"]) for name in layout["annotations"]]
-    assert names == [(10, "crash a<br>crash b"), (50, "restart a")]
+    names = [(name["x"], name["text"], name["yshift"] > 0) for name in layout["annotations"]]
+    assert names == [(10, "crash a +1", False), (11, "crash c", True), (50, "restart a", False)]
+    assert all((name["y"], name["yanchor"]) == (1, "bottom") for name in layout["annotations"])  # above the curves
 
 
 @pytest.mark.parametrize("most, value, unit", [(3 * 1024**2, 3, "MB"), (1000 * 1024, 1000, "KB"), (0, 0, "B")])

@@ -52,7 +52,8 @@ def test_the_commit_of_a_transaction_is_divided_by_its_block(tmp_path, channels,
         "1,load,1,c,o,read,0,,,,2,2,,OK,0,9,9", "1,prepare,0,c,o,write,0,1,3,10,10,10,5,VALID,9,9,9"],
         blocks=[HEADS["blocks"], *(f"1,{channel},5,timeout,1,9,7,9,10,10" for channel in channels)])
 
-    assert list(slowest.values())[4:-2] == ["10.0 s", "1.00 s", "2.00 s", *parts]
+    del slowest["main cause"]
+    assert list(slowest.values())[4:-1] == ["10.0 s", "1.00 s", "2.00 s", *parts]
     assert (rest["evaluate"], rest["endorse"], slowest["evaluate"]) == ("2.00 s", "", "")
 
 

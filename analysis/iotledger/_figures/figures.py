@@ -53,6 +53,8 @@ WIDE = 20  # largest over smallest value from which an axis is logarithmic
 FEW_DECADES = 1e3  # largest over smallest value, below which a logarithmic axis has ticks at 1, 2 and 5
 MAX_TICKS = 8   # values that are written at an axis
 AXIS_CHARACTERS = 30  # about as many fit below an axis
+# Ends of keys whose numbers name alternatives, so that nothing lies between two of them.
+CATEGORIES = ("qos", "version", "protocolVersion", "mosquitto", "acks", "seed", "profile")
 MAX_STEPS = 400  # of a drawn distribution
 
 
@@ -89,6 +91,11 @@ def is_numeric(values: Sequence[str]) -> bool:
     return all(parse_quantity(value) is not None for value in values)
 
 
+def is_scale(key: str, values: Sequence[str]) -> bool:
+    """Whether the values of a swept key are quantities that a line may join, and not categories."""
+    return key.rpartition(".")[2] not in CATEGORIES and is_numeric(values)
+
+
 def layout(summary: pd.DataFrame, keys: Sequence[str]) -> Frame:
     """Takes the numeric key with most values as x; of equals, one without a unit or the first."""
     swept = [key for key in keys if summary[key].nunique() > 1]
@@ -97,13 +104,13 @@ def layout(summary: pd.DataFrame, keys: Sequence[str]) -> Frame:
 
     def rank(key: str) -> tuple:
         values = list(summary[key].unique())
-        numeric = is_numeric(values)
+        numeric = is_scale(key, values)
         plain = numeric and all(parse_quantity(value)[1] == "" for value in values)
         return (not numeric, -len(values), not plain, swept.index(key))
 
     x_key = min(swept, key=rank)
     values = list(summary[x_key].unique())
-    numeric = is_numeric(values)
+    numeric = is_scale(x_key, values)
     units = {parse_quantity(value)[1] for value in values} - {""} if numeric else set()
     unit = units.pop() if len(units) == 1 else ""
     name = short_names(list(keys))[x_key]

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any, Mapping
 
 import matplotlib
+import numpy as np
 import pandas as pd
 from matplotlib.backends.backend_agg import FigureCanvasAgg
 from matplotlib.figure import Figure
@@ -66,8 +67,16 @@ def _latency(summary: pd.DataFrame, frame: Frame, names: list[str]) -> Any:
     for panel, name in zip(panels[0], names):
         found = figures.curves(summary, frame, f"{name}.latency")
         means = [value for curve in found for value in curve.mean]
-        for curve in found:
+        for number, curve in enumerate(found):
             colour = colours[curve.label]
+            if not frame.numeric:
+                width = 0.8 / len(found)
+                errors = [[mean - low for mean, low in zip(curve.mean, curve.low)],
+                          [high - mean for mean, high in zip(curve.mean, curve.high)]]
+                shown[curve.label] = panel.bar([x + (number - (len(found) - 1) / 2) * width for x in curve.x],
+                                               curve.mean, 0.9 * width, color=colour, yerr=np.maximum(errors, 0),
+                                               error_kw={"lw": 0.8})
+                continue
             panel.fill_between(curve.x, figures.lows_on(means, curve.low), curve.high, color=colour, alpha=0.18, lw=0)
             shown[curve.label], = panel.plot(curve.x, curve.mean, marker="o", ms=3.5, lw=1.5, color=colour)
         panel.set_title(plain(figures.title_of(name)))
@@ -104,7 +113,7 @@ def _seconds(axis: Any, values: list[float]) -> None:
 
 
 def _axes(panel: Any, frame: Frame, found: list[Curve]) -> None:
-    _seconds(panel.yaxis, [value for curve in found for value in curve.mean])
+    _seconds(panel.yaxis, [value for curve in found for value in curve.mean] if frame.numeric else [])
     if frame.log:
         panel.set_xscale("log")
     if frame.written:

@@ -30,8 +30,12 @@ LIGHTEST, DARKEST = (240, 245, 250), (8, 81, 156)  # red, green and blue of a ma
 MAX_POINTS = 150  # of a curve over time, so that the report stays small
 DIGITS = 5  # significant ones of what is drawn over time
 MAX_FAULTS = 20  # that are marked
-WHOLE_PAGE, HALF_PAGE, A_THIRD = 72, 28, 16  # lines of upright text that figures of these widths have room for
+WHOLE_PAGE, HALF_PAGE, A_THIRD = 180, 85, 52  # letters of labels that figures of these widths have room for
+LABEL_ROWS, LABEL_HEIGHT = 2, 13  # of the names of faults above a plot; [px]
 FAULT_COLOUR = "#CC79A7"
+# For each kind of line, the pattern of plotly.js that a bar has instead, and its name.
+PATTERNS = {"solid": ("", "plain"), "dot": (".", "dotted"), "dash": ("/", "hatched"), "dashdot": ("x", "crossed"),
+            "longdash": ("-", "striped"), "longdashdot": ("+", "checked")}
 MAX_TOTALS = 60  # bars above which their totals would overlap
 MAX_BARS = 120  # bars that are drawn
 
@@ -89,7 +93,7 @@ def throughput(summary: pd.DataFrame, frame: Frame, label: str) -> Figure:
 
 def over_key(found: list[Curve], frame: Frame, heading: str, vertical: Figure, unit: str,
              noun: str, colours: Mapping[str, str], dashes: Mapping[str, str] | None = None) -> Figure:
-    """Curves over the main swept key, each with its interval.
+    """Curves over the main swept key, each with its interval; bars if its values are categories.
 
     @param vertical what the vertical axis has beside the usual @param noun what the means are over
     @param colours of the curves by label
@@ -97,12 +101,20 @@ def over_key(found: list[Curve], frame: Frame, heading: str, vertical: Figure, u
     """
     data: list[Figure] = []
     means = [value for curve in found for value in curve.mean]
-    if unit == "B" and not figures.wide(means):
+    if unit == "B" and not (frame.numeric and figures.wide(means)):
         vertical = {**vertical, **in_bytes(means)}
         factor = scale_for(max(means), unit)[0]
         found = [replace(curve, **{name: [value / factor for value in getattr(curve, name)]
                                    for name in ("mean", "low", "high")}) for curve in found]
         means = [value / factor for value in means]
+    if not frame.numeric:
+        return {"data": [_bars(curve, colours[curve.label], unit, noun, dashes and dashes[curve.label])
+                         for curve in found],
+                "layout": {**layout(heading), "barmode": "group", "bargap": max(0.2, 0.7 - 0.1 * len(means)),
+                           "xaxis": {**AXIS, "title": title(frame.title), "showgrid": False, "tickmode": "array",
+                                     "tickvals": figures.places(frame), "ticktext": [*map(literal, frame.texts)],
+                                     "range": [-0.5, len(frame.texts) - 0.5]},
+                           "yaxis": {**AXIS, **vertical, "rangemode": "tozero"}}}
     for curve in found:
         colour = colours[curve.label]
         if dashes is None:
@@ -110,7 +122,7 @@ def over_key(found: list[Curve], frame: Frame, heading: str, vertical: Figure, u
         data.append(_line(curve, colour, unit, noun))
         if dashes is not None:
             data[-1]["line"]["dash"] = dashes[curve.label]
-    return {"data": data, "layout": {**layout(heading), "xaxis": _x_axis(frame),
+    return {"data": data, "layout": {**layout(heading), "xaxis": x_axis(frame),
                                      "yaxis": {**AXIS, **vertical, **scale(means, vertical.get("ticksuffix", ""))}}}
 
 
@@ -139,7 +151,8 @@ def scale(values: list[float], suffix: str) -> Figure:
             "ticktext": [text.with_prefix(tick) + suffix for tick in ticks]}
 
 
-def _x_axis(frame: Frame) -> Figure:
+def x_axis(frame: Frame) -> Figure:
+    """The axis of the main swept key."""
     axis: Figure = {**AXIS, "title": title(frame.title), "tickangle": 0}
     if frame.log:
         axis["type"] = "log"
@@ -169,6 +182,17 @@ def _line(curve: Curve, colour: str, unit: str, noun: str) -> Figure:
             "hovertemplate": "%{text}<extra></extra>"}
 
 
+def _bars(curve: Curve, colour: str, unit: str, noun: str, dash: str | None) -> Figure:
+    """A curve as bars. @param dash of its line, which a pattern replaces"""
+    line = _line(curve, colour, unit, noun)
+    return {**{key: line[key] for key in ("x", "y", "name", "legendgroup", "text", "hovertemplate")},
+            "type": "bar", "textposition": "none",
+            "marker": {"color": colour, "pattern": {"shape": PATTERNS[dash or "solid"][0], "fillmode": "overlay"}},
+            "error_y": {"array": [high - mean for mean, high in zip(curve.mean, curve.high)],
+                        "arrayminus": [mean - low for mean, low in zip(curve.mean, curve.low)],
+                        "visible": curve.high != curve.mean, "thickness": 1, "width": 3, "color": "#7F7F7F"}}
+
+
 def distribution(latencies: Mapping[str, pd.Series], noun: str) -> Figure:
     """Distribution function of the latency of each operation or round, without a sweep."""
     steps = [(name, *figures.distribution(values)) for name, values in latencies.items()]
@@ -186,13 +210,13 @@ def distributions(steps: list[tuple[str, list[float], list[float]]], heading: st
         across["range"] = [math.log10(0.93 * min(everything)), math.log10(1.07 * max(everything))]
     data = [{"type": "scatter", "mode": "lines", "x": values, "y": shares, "name": name,
              "legendgroup": name, "line": {"shape": "hv", "color": colour, "width": 2},
-             "hovertemplate": f"%{{y:.1%}} of {literal(name)} within %{{x:.4s}}s<extra></extra>"}
+             "hovertemplate": f"{literal(name)}: %{{y:.1%}} of {noun} within %{{x:.4s}}s<extra></extra>"}
             for (name, values, shares), colour in zip(steps, figures.CURVE_COLOURS)]
     return {"data": data, "layout": {
         **layout(heading),
         "xaxis": across,
         "yaxis": {**AXIS, "tickformat": "~%", "range": [0, 1.02],
-                  "title": title(f"cumulative share of {noun}")}}}
+                  "title": title("cumulative share")}}}
 
 
 def parts(bars: list[Bar], heading: str, x_title: str) -> Figure:
@@ -250,11 +274,11 @@ def part_legend(bars: list[Bar]) -> list[tuple[str, str]]:
 
 
 def over_time(data: list[Figure], heading: str, vertical: Figure,
-              faults: Sequence[tuple[float, str]] = (), lines: int = A_THIRD) -> Figure:
+              faults: Sequence[tuple[float, str]] = (), letters: int = A_THIRD) -> Figure:
     """What happened in the course of a run.
 
     @param faults times [s] and names, each with a line, and with its name where that has room
-    @param lines of upright text that the figure has room for
+    @param letters that the figure has room for side by side
     """
     shown = faults[:MAX_FAULTS]
     times = [time for trace in data for time in trace["x"] if time is not None] + [time for time, _ in shown]
@@ -262,22 +286,30 @@ def over_time(data: list[Figure], heading: str, vertical: Figure,
         **layout(heading), "xaxis": {**AXIS, "title": title("time [s]")}, "yaxis": {**AXIS, **vertical},
         "shapes": [{"type": "line", "x0": time, "x1": time, "yref": "paper", "y0": 0, "y1": 1,
                     "line": {"color": FAULT_COLOUR, "width": 1.2, "dash": "dash"}} for time, _ in shown],
-        "annotations": [{"x": time, "yref": "paper", "y": 1, "text": name, "textangle": -90, "showarrow": False,
-                         "xanchor": "right", "yanchor": "top", "font": {"size": 11}}
-                        for time, name in _readable(shown, (max(times, default=0.0) - min(times, default=0.0)) / lines)]}}
+        "annotations": _labels(shown, min(times, default=0.0), max(times, default=0.0), letters),
+        **({"margin": {**layout("")["margin"], "t": 66}} if shown else {})}}
 
 
-def _readable(faults: Sequence[tuple[float, str]], width: float) -> list[tuple[float, str]]:
-    """Names beside their lines, those of one time below each other, without any that would run into a line before.
+def _labels(faults: Sequence[tuple[float, str]], first: float, last: float, letters: int) -> list[Figure]:
+    """The names of faults above the plot, clear of its curves, in the lowest row that has room for each.
 
-    @param width of a line of text [s]
+    @param first, last times on the axis [s] @param letters that fit between them
     """
     names: dict[float, list[str]] = {}
-    for time, name in faults:
-        names.setdefault(time, []).append(literal(name))
-    before = [-math.inf, *sorted(names)]
-    return [(time, "<br>".join(own)) for last, (time, own) in zip(before, sorted(names.items()))
-            if time - last >= len(own) * width]
+    for time, name in sorted(faults):
+        names.setdefault(time, []).append(name)
+    labels, free = [], [-math.inf] * LABEL_ROWS  # from where each row has room [letters]
+    for time, own in names.items():
+        label = own[0] + f" +{len(own) - 1}" * (len(own) > 1)
+        place = (time - first) / ((last - first) or 1.0) * letters
+        anchor = "left" if place < len(label) / 2 else "right" if place > letters - len(label) / 2 else "center"
+        begin = place - {"left": 0, "center": 0.5, "right": 1}[anchor] * len(label)
+        if (row := next((row for row, end in enumerate(free) if begin > end), None)) is not None:
+            free[row] = begin + len(label) + 1
+            labels.append({"x": time, "yref": "paper", "y": 1, "text": literal(label), "showarrow": False,
+                           "xanchor": anchor, "yanchor": "bottom", "yshift": LABEL_HEIGHT * row, "borderpad": 0,
+                           "font": {"size": 11, "color": FAULT_COLOUR}, "hovertext": "<br>".join(map(literal, own))})
+    return labels
 
 
 def step_edges(edges: np.ndarray) -> np.ndarray:

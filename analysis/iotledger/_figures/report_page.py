@@ -20,7 +20,7 @@ MAX_ROWS = 2000  # of the table of all quantities; the rest is in summary.csv
 
 
 class Card(NamedTuple):
-    """A number in a box at the top of the page."""
+    """A total in a box."""
 
     label: str  # of many, as "points"
     number: Any
@@ -57,16 +57,54 @@ class Section:
     tables: Sequence[Table] = ()
 
 
-def write(out: Path, **page: Any) -> None:
-    """Writes report.html whole or not at all. @param page what the template names"""
-    temporary = out / "report.html.part"
+class Network(NamedTuple):
+    """The picture of a simulated network."""
+
+    heading: str
+    picture: Markup  # SVG
+    caption: str
+    faults: Sequence[str]
+
+
+class Verdict(NamedTuple):
+    """A few words in front of an answer."""
+
+    text: str
+    is_good: bool | None = None  # None: neither good nor bad
+
+
+class Fact(NamedTuple):
+    """A labeled line below the plots of a first screen."""
+
+    label: str
+    text: str
+    link: str = ""  # relative URL
+
+
+@dataclass(frozen=True)
+class Opening:
+    """The first screen of a page."""
+
+    question: str
+    sentences: Sequence[str]
+    verdict: Verdict | None
+    panels: Sequence[Section]  # of one plot each
+    networks: Sequence[Network]
+    facts: Sequence[Fact]
+
+
+def write(out: Path, file: str = "report.html", **page: Any) -> Path:
+    """Writes a page whole or not at all. @param page what the template names @return its path"""
+    temporary = out / f"{file}.part"
     temporary.write_text(render(**page), encoding="utf-8")
-    temporary.replace(out / "report.html")
+    return temporary.replace(out / file)
 
 
-def render(shares: str = "", state: str = "", **page: Any) -> str:
-    """The page as HTML. @param shares what `Tables.tell_shares` says @param state of a sweep that has not ended"""
-    return _template().render(plotly=Markup(plotly()), shares=shares, state=state, **page)
+def render(state: str = "", opening: Opening | None = None, cards: Sequence[Card] = (),
+           leading: Sequence[Section] = (), **page: Any) -> str:
+    """The page as HTML. @param state of a sweep that has not ended @param leading sections before all chapters"""
+    return _template().render(plotly=Markup(plotly()), state=state, opening=opening, cards=cards, leading=leading,
+                              **page)
 
 
 @lru_cache(maxsize=1)

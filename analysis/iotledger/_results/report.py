@@ -5,8 +5,9 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
-from typing import Any, Callable, Collection, Sequence
+from typing import Any, Callable, Collection, Iterator, Mapping, Sequence
 
 import pandas as pd
 
@@ -14,11 +15,14 @@ from .._base.points import Point, yaml_value
 from .._base.text import human, noun
 from .._figures import report_page
 from .._figures.figures import spoken
-from .._figures.report_page import MAX_ROWS, Card, Section, Table
-from .._subjects import SUBJECTS, events, failures
+from .._figures.report_page import MAX_ROWS, Fact, Opening, Section, Table, Verdict, sentence
+from .._subjects import SUBJECTS, events, failures, network
 from .._subjects.subject import WHOLE_RUN
 from .._subjects.tables import Tables
-from . import summary
+from . import answer as answers, answer_panels, summary
+
+MOST_FAILURES = 2  # kinds that the first screen names
+MOST_OPEN = 40  # rows of a table that is not folded away
 
 
 def build(out: Path, points: Sequence[Point], repetitions: int, scenario_yaml: str, state: str = "",
@@ -43,23 +47,54 @@ def build(out: Path, points: Sequence[Point], repetitions: int, scenario_yaml: s
 
 def page(tables: Tables, numbers: pd.DataFrame, repetitions: int, scenario_yaml: str) -> dict[str, Any]:
     """What the template shows. @param numbers the summary"""
-    scenario, numbers = yaml_value(scenario_yaml) or {}, tables.labelled(numbers)
+    scenario = yaml_value(scenario_yaml) or {}
+    answer = answers.of(tables, numbers, scenario)
+    numbers = tables.labelled(numbers)
     chapters: dict[str, list[Section]] = {  # an empty one would count in the ids of later plots
         subject.chapter: [] for subject in SUBJECTS if subject.chapter != "Devices" or tables.has_devices}
     for subject in tables.subjects:
         chapters.setdefault(subject.chapter, []).extend(subject.show(tables, numbers))
     chapters[WHOLE_RUN] += [*events.show_all(tables), Section(tables=[_all_quantities(tables, numbers)])]
     has_headings = sum(bool(sections) for heading, sections in chapters.items() if heading != WHOLE_RUN) > 1
+    swept = " × ".join(_swept(name, {point.values[key] for point in tables.points})
+                       for key, name in zip(tables.keys, tables.names))
     return {
         "name": scenario.get("name", "results"),
-        "swept": " × ".join(_swept(name, {point.values[key] for point in tables.points})
-                            for key, name in zip(tables.keys, tables.names)),
-        "cards": [Card("points", len(tables.points)), Card("repetitions", repetitions),
-                  Card("seed", scenario.get("seed", 1)),
-                  *(card for subject in tables.subjects for card in subject.cards(tables))],
-        "shares": tables.tell_shares(),
+        "swept": " · ".join(filter(None, [swept, f"{repetitions} {noun(repetitions, 'repetitions')}",
+                                          f"seed {scenario.get('seed', 1)}"])),
+        "opening": _opening(answer, tables, numbers, scenario),
+        "leading": list(_show_answer(answer)),
+        # A sum over different designs would describe none of them.
+        "cards": [card for subject in tables.subjects if len(tables.points) == 1 for card in subject.cards(tables)],
         "chapters": [(heading if has_headings else "", sections) for heading, sections in chapters.items()],
         "scenario": scenario_yaml.strip()}
+
+
+def _opening(answer: answers.Answer, tables: Tables, numbers: pd.DataFrame, scenario: Mapping[str, Any]) -> Opening:
+    """The first screen."""
+    passed, verdict = list(answer.passed.values()), None
+    if passed:
+        count = len(passed) if all(passed) else passed.count(False)
+        where = f" at {count} of {len(passed)} points" * (len(passed) > 1)
+        verdict = Verdict(f"{'Passed' if all(passed) else 'Failed'}{where}: {answer.requirement}", all(passed))
+    picture = network.describe(tables, scenario)
+    facts = [*[Fact("Bottleneck", sentence(answer.bottleneck))] * bool(answer.bottleneck),
+             *(Fact("Failures", line) for line in answer.failures[:MOST_FAILURES]),
+             *[Fact("Failures", "The section Failures has further kinds.")] * (len(answer.failures) > MOST_FAILURES),
+             *(Fact("Note", warning) for warning in answer.warnings)]
+    return Opening(answer.question, answer.sentences, verdict, answer_panels.draw(answer, tables, numbers),
+                   [picture] if picture else [], facts)
+
+
+def _show_answer(answer: answers.Answer) -> Iterator[Section]:
+    """The tables behind the first screen."""
+    for heading, note, table in (
+            ("Key figures", "± is the 95 % confidence interval." * any(own.ci95 for own in answer.figures),
+             answer.table if answer.figures else None),
+            ("Requirement", f"{answer.requirement}. Each point is judged by its worst run.", answer.verdicts)):
+        if table:
+            is_long = len(table.rows) > MOST_OPEN
+            yield Section(heading, note, tables=[replace(table, heading="Table" * is_long, is_folded=is_long)])
 
 
 def _swept(name: str, values: Collection[str]) -> str:

@@ -128,13 +128,13 @@ class Whole:
 
     `ends` says how many ended how, in columns `point`, `run`, those of the kind's words, `is_good`, `whom` (it hit, if
     it ended badly) and `count`. `slowest` are the rows that took longest of those that ended well, `spans` when the
-    first began and the last ended [s], by point and run, and `course` how many ended when in one run.
+    first began and the last ended [s], by point and run, and `courses` how many ended when in one run, by point.
     """
 
     def __init__(self, kind: Kind, of_course: Callable[[pd.DataFrame], pd.DataFrame]):
-        """@param of_course the rows of the run that `course` is of, their column `ended` counted from its load"""
+        """@param of_course the rows of the runs that `courses` are of, their column `ended` counted from its load"""
         self._kind, self._of_course = kind, of_course
-        self.course = Course()
+        self.courses: dict[int, Course] = {}
         self.ends = self.slowest = self.spans = pd.DataFrame()
 
     def add(self, rows: pd.DataFrame) -> None:
@@ -150,8 +150,8 @@ class Whole:
         groups = told.groupby(["point", "run"])
         spans = pd.DataFrame({"begin": groups[kind.begin].min(), "end": groups["ended"].max()})
         self.spans = pd.concat([self.spans, spans]).groupby(["point", "run"]).agg({"begin": "min", "end": "max"})
-        own = self._of_course(told[told["ended"].notna()])
-        self.course.add(own["ended"], own["is_good"])
+        for point, own in self._of_course(told[told["ended"].notna()]).groupby("point"):
+            self.courses.setdefault(int(point), Course()).add(own["ended"], own["is_good"])
 
 
 def measure(found: dict[tuple[int, str], Moments], quantities: Iterator[Quantity]) -> None:

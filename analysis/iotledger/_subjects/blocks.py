@@ -109,8 +109,8 @@ def _cut_reasons(blocks: pd.DataFrame, points: list[int], places: list[Any], bel
         "yaxis": {**AXIS, "title": title("blocks")}}}
 
 
-def _sizes(blocks: pd.DataFrame, faults: Sequence[tuple[float, str]], lines: int) -> Figure:
-    """Transactions of each block over time, by why it was cut. @param blocks of one run @param lines as over_time has"""
+def _sizes(blocks: pd.DataFrame, faults: Sequence[tuple[float, str]], letters: int) -> Figure:
+    """Transactions per block over time, by why it was cut. @param blocks of one run @param letters as over_time has"""
     blocks = blocks.dropna(subset=["time"])  # of some nobody is left who cut them
     step = math.ceil(len(blocks) / (4 * MAX_POINTS)) or 1
     shown = blocks.iloc[::step]
@@ -128,4 +128,4 @@ def _sizes(blocks: pd.DataFrame, faults: Sequence[tuple[float, str]], lines: int
                                 rows["transactions"])],
                 "hovertemplate": "%{text}, cut by %{fullData.name} at %{x}s<extra></extra>"})
     return over_time(data, "Transactions per block",
-                     {"rangemode": "tozero", "title": title("transactions")}, faults, lines)
+                     {"rangemode": "tozero", "title": title("transactions")}, faults, letters)

@@ -12,7 +12,7 @@ import numpy as np
 from .._base.text import human
 from .._figures import report_figures
 from .._figures.figures import PART_NAMES
-from .._figures.report_figures import WHOLE_PAGE, Figure, shortened, title
+from .._figures.report_figures import A_THIRD, WHOLE_PAGE, Figure, shortened, title
 from .._figures.report_page import Section, Table
 from . import events
 from .outcomes import Activity
@@ -25,22 +25,32 @@ FEWEST = 5  # that ended: fewer have no rate
 ENDS = {"succeeded": "#0072B2", "failed": "#D55E00"}
 
 
-def over_time(tables: Tables, activity: Activity) -> Iterator[Section]:
-    """How many ended in a second, well and badly, in the first run."""
-    noun = activity.nouns
-    begins, *rates = tables.whole(activity.name).course.rates()
-    if not len(begins) or sum(map(sum, rates)) * (begins[1] - begins[0]) < FEWEST - 0.5:
+def over_time(tables: Tables, activity: Activity, letters: int = WHOLE_PAGE) -> Iterator[Section]:
+    """Successes and failures per second in the first run; with faults, at each point. @param letters of a lone plot"""
+    noun, courses = activity.nouns, {}
+    for point, course in tables.whole(activity.name).courses.items():
+        begins, *rates = course.rates()
+        if len(begins) and sum(map(sum, rates)) * (begins[1] - begins[0]) >= FEWEST - 0.5:
+            courses[point] = begins, {end: of_end for end, of_end in zip(ENDS, rates) if of_end.any()}
+    if not courses:
         return
-    found = {end: of_end for end, of_end in zip(ENDS, rates) if of_end.any()}
-    faults = events.faults(tables)
+    is_one = list(courses) == [tables.first_run[0]]
+    ends = [end for end in ENDS if any(end in found for _, found in courses.values())]
+    top = 1.05 * max(of_end.max() for _, found in courses.values() for of_end in found.values())
+    faults, plots = {point: events.faults(tables, point) for point in courses}, {}
+    for point, (begins, found) in courses.items():
+        place = ", ".join(f"{name} {value}" for name, value in zip(tables.names, tables.values[point]))
+        plots[f"course-{noun.replace(' ', '-')}{f'-{point}' * bool(plots)}"] = report_figures.over_time(
+            [_steps(end, begins, of_end) for end, of_end in found.items()],
+            f"{title_of(noun)} per second" if is_one else place,
+            {"range": [0, float(top)], "title": title(f"{noun} per second")}, faults[point],
+            letters if is_one else A_THIRD)
+    runs = name_first_run(tables, tables.rows(activity)) if is_one else (
+        f"Run {tables.first_run[1]} of {'each point' if len(courses) == len(tables.points) else 'the first points'}. ")
     yield Section(
-        f"{title_of(noun)} over time", f"{name_first_run(tables, tables.rows(activity))}Completions per second"
-        f"{'' if 'failed' in found else '; none failed'}. "
-        f"{'Dashed lines mark faults. ' if faults else ''}{tables.tell_clock()}".strip(),
-        {f"course-{noun.replace(' ', '-')}": report_figures.over_time(
-            [_steps(end, begins, of_end) for end, of_end in found.items()], f"{title_of(noun)} per second",
-            {"rangemode": "tozero", "title": title(f"{noun} per second")}, faults, WHOLE_PAGE)},
-        [(end, ENDS[end]) for end in found], is_wide=True)
+        f"{title_of(noun)} over time", f"{runs}Completions per second{'' if 'failed' in ends else '; none failed'}. "
+        f"{'Dashed lines mark faults. ' * any(faults.values())}{tables.tell_clock()}".strip(),
+        plots, [(end, ENDS[end]) for end in ends], is_wide=is_one)
 
 
 def title_of(noun: str) -> str:

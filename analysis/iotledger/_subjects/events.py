@@ -12,7 +12,7 @@ import pandas as pd
 from .._base.described import ATTACKS, FAULTS
 from .._base.quantities import Quantity
 from .._base.text import clipped, noun
-from .._figures.report_page import Section, Table
+from .._figures.report_page import MAX_ROWS, Section, Table
 from .._store import old_events
 from .._store.measures import ATTACKED
 from . import reconnects
@@ -48,9 +48,9 @@ class Events(Subject):
         return reconnects.show(tables, summary)
 
 
-def faults(tables: Tables) -> list[tuple[float, str]]:
-    """When what the scenario has go wrong began and ended in the first run [s], and what it was called."""
-    events = tables.of_first_run(tables.events, "time_s")
+def faults(tables: Tables, point: int = 0) -> list[tuple[float, str]]:
+    """When faults began and ended in the first run [s], and their names. @param point 0: that of `first_run`"""
+    events = tables.of_first_run(tables.events, "time_s", point)
     # An attack that has no event of its own began with its first answer.
     answers = [f"{attack}-{answer}" for attack in set(ATTACKS) - set(events["event"]) for answer in ATTACKED]
     events = events[events["event"].str.removesuffix("-ended").isin(FAULTS)
@@ -72,7 +72,7 @@ def show_all(tables: Tables) -> Iterator[Section]:
     if 0 < len(notable) <= MAX_EVENTS:
         shown.append(_listed(tables, notable))
     if len(notable) < len(events) or len(notable) > MAX_EVENTS:
-        shown.append(_counted(events))
+        shown.append(_counted(tables, events))
     yield Section("Events", tables.tell_clock(), tables=shown)
 
 
@@ -104,8 +104,11 @@ def _listed(tables: Tables, events: pd.DataFrame) -> Table:
     return Table(head, rows, text_columns=len(head))
 
 
-def _counted(events: pd.DataFrame) -> Table:
-    counts = events["event"].value_counts().sort_index()
-    counts = counts.sort_values(ascending=False, kind="stable")
-    rows = [[kind, f"{count:,}"] for kind, count in counts.head(MAX_EVENTS).items()]
-    return Table(["event", "count"], rows, text_columns=1)
+def _counted(tables: Tables, events: pd.DataFrame) -> Table:
+    """The most frequent kinds at each point, over its repetitions."""
+    rows = []
+    for point, own in events.groupby("point"):
+        counts = own["event"].value_counts().sort_index().sort_values(ascending=False, kind="stable")
+        rows += [[*tables.values[point], kind, f"{count:,}"] for kind, count in counts.head(MAX_EVENTS).items()]
+    is_long = len(rows) > MAX_EVENTS
+    return Table([*tables.names, "event", "count"], rows[:MAX_ROWS], len(tables.keys) + 1, "Counts" * is_long, is_long)

@@ -15,7 +15,7 @@ from .._base.quantities import Quantity, has_intervals
 from .._base.text import LEAST_SHARE, human, percent, scale_for
 from .._figures import figures
 from .._figures.figures import Curve, Frame
-from .._figures.report_figures import Figure, in_bytes, over_key, over_time, shortened, step_edges, title
+from .._figures.report_figures import PATTERNS, Figure, in_bytes, over_key, over_time, shortened, step_edges, title
 from .._figures.report_page import Section, Table
 from .._store import idle_samples, records
 from . import energy, events
@@ -98,7 +98,9 @@ def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
             legend = list(of_roles.items())
             note = ""
             if 1 < len(others) <= len(DASHES):
-                note = f". Lines: {'; '.join(f'{dash} {other}' for dash, other in zip(DASHES.values(), others))}"
+                kind, looks = ("Lines", [*DASHES.values()]) if frame.numeric else (
+                    "Bars", [name for _, name in PATTERNS.values()])
+                note = f". {kind}: {'; '.join(f'{look} {other}' for look, other in zip(looks, others))}"
         yield Section(
             "Resources by role", f"Mean over nodes and repetitions{', during the workload' * tables.has_workload}"
             f"{note}. CPU is the utilization of the node's host.",

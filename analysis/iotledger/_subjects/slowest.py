@@ -78,11 +78,10 @@ def show(tables: Tables, activity: Activity, rows: pd.DataFrame, note: str = "")
                                            for own in found for _, group in _groups(own))]
     words = [*tables.names, *filter(None, [by]), "group"]
     cells = [[*tables.values[own.point], *([own.kind] if by else []), which, f"{group.size:,}",
-              human(group.latency, "s"), *(_part(group, part) for part in shown),
-              *([_cause(own) if which == SLOWEST else ""] if shown else [])]
+              human(group.latency, "s"), *([_cause(own) if which == SLOWEST else ""] if shown else []),
+              *(_part(group, part) for part in shown)]
              for own in found for which, group in _groups(own)]
-    head = [*words, nouns, "mean latency", *(PART_NAMES[part] for part in shown),
-            *(["main cause"] if shown else [])]
+    head = [*words, nouns, "mean latency", *(["main cause"] if shown else []), *(PART_NAMES[part] for part in shown)]
     bars = _bars(tables, found, nouns) if shown and len(tables.points) <= MOST_DRAWN else {}
     across = ", ".join(map(spoken, tables.names)) if len(tables.points) > 1 else ""
     is_folded = len(cells) > MOST_OPEN

@@ -60,7 +60,7 @@ class Subject:
         return iter(())
 
     def cards(self, tables: Tables) -> Iterator[Card]:
-        """The numbers at the top of the report."""
+        """The totals in the report of a single point."""
         return iter(())
 
     def warnings(self, tables: Tables) -> Iterator[str]:

@@ -15,6 +15,7 @@ import numpy as np
 import pandas as pd
 
 from .._base import interrupts
+from .._base.described import FAULTS
 from .._base.points import Point, parse_quantity, short_labels, short_names
 from .._store import parquet, records
 from .._store.whole import Moments, Whole, measure
@@ -26,6 +27,7 @@ from .subject import Subject
 BY_NAME = {subject.name: subject for subject in SUBJECTS}
 WITHOUT_SWEEP = (Point(1, {}, "0001", ""),)
 MOST_ROWS = 1_000_000  # of a sampled table that are kept: these take about 1 GB of memory
+MOST_COURSES = 9  # points whose first run is shown over time, if there are faults
 CHUNK = 250_000  # rows that are read at a time
 
 
@@ -101,9 +103,16 @@ class Tables:
 
     def _add_to_whole(self, activity: Activity, rows: pd.DataFrame) -> None:
         if activity.name not in self._wholes:
-            self._wholes[activity.name] = Whole(
-                activity, lambda told: self.of_first_run(told, "ended").assign(ended=lambda own: own["time"]))
+            self._wholes[activity.name] = Whole(activity, self._of_courses)
         self._wholes[activity.name].add(rows)
+
+    def _of_courses(self, rows: pd.DataFrame) -> pd.DataFrame:
+        """The rows of `first_run`, and with faults those of the same run at further points."""
+        points = [self.first_run[0]]
+        if len(self.points) > 1 and self.all_events["event"].isin(FAULTS).any():
+            points += [point.number for point in self.points if point.number not in points][:MOST_COURSES - 1]
+        own = rows[rows["point"].isin(points) & (rows["run"] == self.first_run[1])]
+        return own.assign(ended=self.of_load(own, "ended"))
 
     @cached_property
     def workload(self) -> pd.DataFrame:
@@ -220,9 +229,9 @@ class Tables:
         elif subject.name == records.TABLE:
             self._texts.update(records.count_texts(rows, self.recorded(texts=True)))
 
-    def of_first_run(self, rows: pd.DataFrame, column: str) -> pd.DataFrame:
-        """The rows of `first_run`; `time` [s] is @p column, counted from when the load began."""
-        point, run = self.first_run
+    def of_first_run(self, rows: pd.DataFrame, column: str, point: int = 0) -> pd.DataFrame:
+        """The rows of `first_run`, or of that run at another point; `time` [s] is @p column, from the load's begin."""
+        point, run = point or self.first_run[0], self.first_run[1]
         own = rows[(rows["point"] == point) & (rows["run"] == run)]
         return own.assign(time=self.of_load(own, column))
 

@@ -28,16 +28,65 @@ function template() {
   };
 }
 
-for (const plot of plots) {
-  plot.shares = { y: plot.data.map((trace) => trace.y), axis: { ...plot.layout.yaxis } };
-  Plotly.newPlot(plot.id, plot.data, { ...plot.layout, template: template() }, config);
+// On a narrow screen, the label of a fault gives way to an earlier one.
+function hideCrowdedLabels(drawn) {
+  const shown = [];
+  for (const label of drawn.querySelectorAll(".annotation")) {
+    const box = label.querySelector("text").getBoundingClientRect();
+    const isCrowded = shown.some((other) =>
+      box.left < other.right && other.left < box.right && Math.abs(box.top - other.top) < box.height / 2);
+    label.style.visibility = isCrowded ? "hidden" : "";
+    if (!isCrowded) shown.push(box);
+  }
 }
+
+// Draws a plot unless that has been done.
+function draw(plot) {
+  if (plot.shares) return;
+  plot.shares = { y: plot.data.map((trace) => trace.y), axis: { ...plot.layout.yaxis } };
+  Plotly.newPlot(plot.id, plot.data, { ...plot.layout, template: template() }, config).then((drawn) => {
+    hideCrowdedLabels(drawn);
+    drawn.on("plotly_afterplot", () => hideCrowdedLabels(drawn));
+  });
+}
+
+// The first screen does not wait for the plots below it: each is drawn when it comes near, or is printed.
+const watcher = new IntersectionObserver((entries) => {
+  for (const { target, isIntersecting } of entries) {
+    if (isIntersecting) draw(plots.find((plot) => plot.id === target.id));
+  }
+}, { rootMargin: "200px" });
+for (const plot of plots) {
+  const box = document.getElementById(plot.id);
+  if (box.closest(".opening")) {
+    draw(plot);
+  } else {
+    box.style.height = `${plot.layout.height}px`;
+    watcher.observe(box);
+  }
+}
+addEventListener("beforeprint", () => plots.forEach(draw));
 isDark.onchange = () => {
-  for (const plot of plots) Plotly.relayout(plot.id, { template: template() });
+  for (const plot of plots) if (plot.shares) Plotly.relayout(plot.id, { template: template() });
 };
 
+// A table that is too wide gets smaller type before it has to scroll.
+function fitTables() {
+  for (const box of document.querySelectorAll(".scroll:not(.chart)")) {
+    if (innerWidth > 600 && box.scrollWidth > box.clientWidth) box.classList.add("tight");
+  }
+}
+fitTables();
+document.addEventListener("toggle", fitTables, true);
+
+// A unit stays on the line of its number.
+const answer = document.getElementById("answer")?.lastChild;
+if (answer) answer.data = answer.data.replace(/(\d) (%|[a-zµ]?[sJW]\b|[KMG]?B\b)/g, "$1\u00a0$2");
+
 function plotsIn(section) {
-  return plots.filter((plot) => section.contains(document.getElementById(plot.id)));
+  const found = plots.filter((plot) => section.contains(document.getElementById(plot.id)));
+  found.forEach(draw);
+  return found;
 }
 
 // A press on a legend's key hides or shows its curve or part in all plots of the section.
