@@ -25,7 +25,7 @@ def add_parser(commands: Commands) -> None:
     compare.add_argument("--statistic", metavar="NAME", action="append", default=[],
                          help="show mean, p50, p95, p99 or max (default: mean, of latencies also p95)")
     compare.add_argument("--out", metavar="DIR", type=to_path,
-                         help="where comparison.csv and comparison.png go (default: results/A-vs-B)")
+                         help="where comparison.csv, .png and .html go (default: results/A-vs-B)")
     add_json(compare)
     compare.set_defaults(command=with_json(execute))
 
@@ -42,9 +42,10 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     out = options.out or Path("results") / found.name
     try:
         table, plot = found.write(out, options.quantity, options.statistic)
+        page = found.write_report(out, options.quantity, options.statistic)
     except OSError as error:
         raise unwritable(error, out) from None
-    print(f"table:   {table}\nplot:    {plot}")
+    print(f"table:   {table}\nplot:    {plot}\nreport:  {page}")
     fields.update(a=str(options.a), b=str(options.b), notes=list(found.notes), results=str(out),
                   differences={key: {"a": a, "b": b} for key, (a, b) in found.differences.items()},
                   rows=found.select(options.quantity, options.statistic).to_dict("records"))

@@ -71,8 +71,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     except (Exception, SystemExit) as error:
         return refuse(error)
     print(f"{limit}\ntries:   {out / limits.TABLE}")
-    if limit.result:
-        print(f"report:  {limit.result.folder / 'report.html'}")
+    print(f"report:  {out / 'report.html'}")
     print(f"took:    {progress.human_time(time.monotonic() - began)}")
     fields.update(scenario=core.name, key=limit.key, unit=search.key.unit or "1", condition=options.condition,
                   answer=limit.text.splitlines(), value=limit.value, beyond=limit.beyond, confirmed=limit.confirmed,

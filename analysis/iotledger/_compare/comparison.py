@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any, Iterable, Sequence
 
 import pandas as pd
 
-from .._base.points import file_name
+from .._base.points import file_name, short_labels
 from .._results.merge import write_text
 from .._results.result import Result
 from . import comparison_text, pairing, ratios
@@ -124,13 +124,13 @@ class Comparison:
         rows = self.select(quantity, statistic)
         print(f"A: {self.a.folder}\nB: {self.b.folder}")
         comparison_text.print_differences(self.differences, self.notes)
-        comparison_text.print_rows(rows, self._keys)
+        comparison_text.print_rows(self._labelled(rows), self._keys)
 
     def plot(self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()) -> Figure:
         """Plots the ratios that `select` returns, with their confidence intervals. Returns a matplotlib Figure."""
         from . import comparison_plot
 
-        return comparison_plot.draw(self.select(quantity, statistic), self._keys,
+        return comparison_plot.draw(self._labelled(self.select(quantity, statistic)), self._keys,
                                     *(own.folder.resolve().name for own in (self.a, self.b)))
 
     def write(self, out: str | os.PathLike[str], quantity: str | Iterable[str] = (),
@@ -142,6 +142,19 @@ class Comparison:
         write_text(table, self.table.to_csv(index=False, float_format="%.10g", lineterminator="\n"))
         figure.savefig(picture, metadata={"Software": None})
         return table, picture
+
+    def write_report(self, out: str | os.PathLike[str], quantity: str | Iterable[str] = (),
+                     statistic: str | Iterable[str] = ()) -> Path:
+        """Writes comparison.html, with the verdict, both networks and the rows of `select`. Returns its path."""
+        from . import comparison_report
+
+        rows = self._labelled(self.select(quantity, statistic))
+        Path(out).mkdir(parents=True, exist_ok=True)
+        return comparison_report.write(Path(out), self.a, self.b, rows, self._keys, self.differences, self.notes)
+
+    def _labelled(self, rows: pd.DataFrame) -> pd.DataFrame:
+        """With short labels for swept lists and maps."""
+        return rows.assign(**{key: rows[key].map(short_labels(self.table[key].unique())) for key in self._keys})
 
     def __repr__(self) -> str:
         return f"<iotledger.Comparison of {str(self.a.folder)!r} and {str(self.b.folder)!r}>"

@@ -44,26 +44,33 @@ def name_of(row: Mapping[str, Any]) -> str:
     return str(row["quantity"]) if row["statistic"] == "mean" else f"{row['quantity']} {row['statistic']}"
 
 
+def table_of(rows: pd.DataFrame, keys: Sequence[str]) -> tuple[list[str], list[list[str]]]:
+    """The head and the cells of some rows of a comparison's table. @param keys that are swept"""
+    cells = [[*(row[key] for key in keys), name_of(row), tell_value(row, "a"), tell_value(row, "b"),
+              tell_ratio(row["ratio"]),
+              "" if math.isnan(row["low"]) else f"{tell_ratio(row['low'])} to {tell_ratio(row['high'])}",
+              row["verdict"]] for row in rows.to_dict("records")]
+    return [*short_names(keys).values(), "quantity", "A", "B", "B / A", "interval", "B is"], cells
+
+
 def print_rows(rows: pd.DataFrame, keys: Sequence[str]) -> None:
     """Prints some rows of a comparison's table. @param keys that are swept"""
-    cells = [[*(row[key] for key in keys), name_of(row), _value(row, "a"), _value(row, "b"), _ratio(row["ratio"]),
-              "" if math.isnan(row["low"]) else f"{_ratio(row['low'])} to {_ratio(row['high'])}", row["verdict"]]
-             for row in rows.head(MOST_ROWS).to_dict("records")]
-    print_table("B beside A: means unless a statistic is named, and the 95 % confidence interval of their ratio",
-                [*short_names(keys).values(), "quantity", "A", "B", "B / A", "interval", "B is"], cells,
-                texts=("quantity", "B is"))
+    print_table("B compared with A: means unless a statistic is named, and the 95 % confidence interval of B / A",
+                *table_of(rows.head(MOST_ROWS), keys), texts=("quantity", "B is"))
     if len(rows) > MOST_ROWS:
         print(f"and {len(rows) - MOST_ROWS} more rows: choose a quantity or a statistic")
     if (rows["verdict"] == "untested").any():
         print(SINGLE)
 
 
-def _value(row: Mapping[str, Any], side: str) -> str:
+def tell_value(row: Mapping[str, Any], side: str) -> str:
+    """The value of one side, `a` or `b`, with its unit."""
     is_share = row["unit"] == "1" and row["quantity"].rpartition(".")[2] in SHARES and 0 <= row[side] <= 1
     return percent(row[side]) if is_share else human(row[side], row["unit"])
 
 
-def _ratio(value: float) -> str:
+def tell_ratio(value: float) -> str:
+    """A ratio, or an end of its interval."""
     if math.isinf(value):
         return "∞" if value > 0 else "-∞"
     return f"{value:.2f}" if 0.1 <= abs(value) < 10 else rounded(value, 2 if abs(value) < 1 else 3)

@@ -87,7 +87,7 @@ def make(runs: pd.DataFrame, points: Points, quantity: str | Iterable[str], stat
     order = {key: {value: place for place, value in enumerate(shown[key])} for key in lines}
     series = sorted({place[:-1] for place in at},
                     key=lambda values: [order[key][value] for key, value in zip(lines, values)])
-    across = _across(spoken[x], shown[x], is_line and figures.is_scale(x, list(shown[x])))
+    across = _across(spoken[x], shown[x], is_line)
     return Chart(
         [Panel(name.rpartition(".")[0], _name([name], statistic), units[name], across,
                [[estimates[name].get(at.get((*values, value), 0), Estimate()) for value in shown[x]]

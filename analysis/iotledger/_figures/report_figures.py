@@ -210,13 +210,13 @@ def distributions(steps: list[tuple[str, list[float], list[float]]], heading: st
         across["range"] = [math.log10(0.93 * min(everything)), math.log10(1.07 * max(everything))]
     data = [{"type": "scatter", "mode": "lines", "x": values, "y": shares, "name": name,
              "legendgroup": name, "line": {"shape": "hv", "color": colour, "width": 2},
-             "hovertemplate": f"{literal(name)}: %{{y:.1%}} of {noun} within %{{x:.4s}}s<extra></extra>"}
+             "hovertemplate": f"%{{y:.1%}} of {literal(name)} within %{{x:.4s}}s<extra></extra>"}
             for (name, values, shares), colour in zip(steps, figures.CURVE_COLOURS)]
     return {"data": data, "layout": {
         **layout(heading),
         "xaxis": across,
         "yaxis": {**AXIS, "tickformat": "~%", "range": [0, 1.02],
-                  "title": title("cumulative share")}}}
+                  "title": title(f"share of {noun}")}}}
 
 
 def parts(bars: list[Bar], heading: str, x_title: str) -> Figure:

@@ -24,7 +24,7 @@ from .._results.result import Result
 from .._runs import sweeps
 from .._runs.scenario import Scenario, ScenarioLike
 from .._subjects import load
-from . import limit_cause, limit_length, limit_probe, limit_search
+from . import limit_cause, limit_length, limit_probe, limit_report, limit_search
 from .limit_key import Key
 from .limit_scenario import CRYPTO, DURATION, Variant, Variants
 from .limit_trial import Runner, Trial
@@ -246,23 +246,25 @@ class Search:
         under, over = self._enclosing(trials)
         best = under if under and under.holds else None
         cause = self._explain(over, under, runner) if over else limit_cause.Cause("", "")
-        lines = [self._tell_limit(best, over), *([self._tell_check(best, runner)] if best else []),
-                 *([f"what limits: {cause.text}"] if over else [])]
-        if best and not over:
-            lines += self._foretell(best)
+        limit, check = self._tell_limit(best, over), self._tell_check(best, runner) if best else ""
+        outlook = self._foretell(best) if best and not over else []
         raised = None
         if best and cause.remedy and not limit_cause.changes_key(cause, self.key.name):
             factor, then = limit_cause.next_full(cause, best.outcome)
             raised = float(f"{self._load(self._load(best.value) * factor):.2g}")
             raised = max(round(raised), 1) if self.key.is_whole else raised
             then = then and f"; then {then} is full"
-            lines.append(f"{cause.remedy} would bring about {self.key.write(raised)}{then}")
+            outlook.append(f"{cause.remedy} would bring about {self.key.write(raised)}{then}")
         if best:
             sweeps.execute(best.plan, replace=True)  # its run is there: this makes the report
+        is_confirmed = bool(best and self._verdicts[best.value].is_as_written)
+        limit_report.write(runner.out, self.key, self.clauses, limit_report.Finding(
+            self._condition, self._is_least, best, over, limit, cause.text, check, outlook, is_confirmed),
+            [(own.trial, own.is_as_written) for own in self._verdicts.values()])
+        lines = [limit, *filter(None, [check]), *([f"what limits: {cause.text}"] if over else []), *outlook]
         return Limit(self.key.name, best.value if best else None, over.value if over else None, cause.kind, cause.text,
                      raised, columns.read(runner.out / TABLE), Result(best.plan.out) if best else None,
-                     "\n".join(lines), bool(best and self._verdicts[best.value].is_as_written),
-                     self.key.by_group(best.value) if best else {})
+                     "\n".join(lines), is_confirmed, self.key.by_group(best.value) if best else {})
 
     def _explain(self, over: Trial, under: Trial | None, runner: Runner) -> limit_cause.Cause:
         quick = self._quick.get(over.value, over)
@@ -338,7 +340,7 @@ def find(scenario: ScenarioLike, key: str, condition: str, *, start: float | str
         as_written: Whether to change nothing but the key. Otherwise trials run at message level where that is
             accurate, and only as long as the condition requires.
         jobs: Number of parallel processes. Default: one per core; the search uses at most two.
-        out: Folder for limit.csv and the trials. A repeated call reuses the finished runs in it.
+        out: Folder for limit.csv, report.html and the trials. A repeated call reuses the finished runs in it.
         devices: As in `run`.
         progress: Whether to print a line before and after each trial, and show its progress.
 

@@ -1,0 +1,139 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""comparison.html: the verdict on two results, their networks, and their figures side by side."""
+
+from __future__ import annotations
+
+import math
+import os
+from pathlib import Path
+from typing import Any, Mapping, Sequence
+from urllib.parse import quote
+
+import pandas as pd
+
+from .._base.points import short_names
+from .._base.text import clipped, listed, noun
+from .._figures import panels, report_page
+from .._figures.report_figures import AXIS, Figure, layout, literal, title
+from .._figures.report_page import MAX_ROWS, Fact, Opening, Section, Table, Verdict
+from .._results.result import Result
+from .._subjects import network
+from . import comparison_text
+from .comparison_text import name_of, tell_ratio, tell_value
+
+NAME = "comparison.html"
+SIGNIFICANT = ("higher", "lower")
+COLOURS = {"higher": "#D55E00", "lower": "#0072B2", "same": "#009E73", "unclear": "#7F7F7F", "untested": "#CC79A7"}
+COUNTED = {"higher": "significantly higher in B", "lower": "significantly lower in B", "same": "equal",
+           "unclear": "not significantly different", "untested": "different but untested",
+           "only A": "only in A", "only B": "only in B"}
+MOST_RATIOS = 8  # in the plot
+MOST_DIFFERENCES = 3  # on the first screen
+
+Row = Mapping[str, Any]
+
+
+def write(out: Path, a: Result, b: Result, rows: pd.DataFrame, keys: Sequence[str],
+          differences: Mapping[str, tuple[str, str]], notes: Sequence[str]) -> Path:
+    """Writes the page. @param rows of a comparison's table, with short labels @param keys that are swept"""
+    records: list[Any] = rows.to_dict("records")
+    ranked = sorted((row for row in records if not math.isnan(row["ratio"])),
+                    key=lambda row: (row["verdict"] not in SIGNIFICANT, -_distance(row["ratio"])))
+    sides = {"A": a, "B": b}
+    names = {letter: own.folder.resolve().name for letter, own in sides.items()}
+    changed = [f"{key} is {clipped(first)} in A and {clipped(second)} in B"
+               for key, (first, second) in differences.items()]
+    more = len(changed[MOST_DIFFERENCES:])
+    facts = [Fact("Scenarios", "; ".join([*changed[:MOST_DIFFERENCES], *[f"{more} more"] * bool(more)])
+                  or "No setting differs."), *(Fact("Note", note) for note in notes)]
+    facts += [Fact("Details", f"Report of {letter}", quote(Path(os.path.relpath(path, out)).as_posix()))
+              for letter, own in sides.items() if (path := own.folder / "report.html").is_file()]
+    pictures = [network.describe(own._tables(), own.manifest["scenario"], f"{letter}: {names[letter]}")
+                for letter, own in sides.items()]
+    opening = Opening(f"How does {names['B']} (B) differ from {names['A']} (A)?", _sentences(ranked, records, keys),
+                      _verdict(records), [_ratios(ranked, records, keys)] if ranked else [],
+                      [own for own in pictures if own], facts)
+    head, cells = comparison_text.table_of(rows.head(MAX_ROWS), keys)
+    sections = [Section("Figures", "Means, unless a statistic is named, and the 95 % confidence interval of the ratio "
+                        "B / A. A difference is significant if the interval excludes 1. comparison.csv has all "
+                        "quantities and statistics.", tables=[Table(head, cells, len(keys) + 1)])]
+    if differences:
+        sections.append(Section("Differences between the scenarios", tables=[Table(
+            ["key", "A", "B"], [[key, *map(clipped, values)] for key, values in differences.items()], 3)]))
+    return report_page.write(out, NAME, name=f"{names['A']} and {names['B']}", swept="comparison", opening=opening,
+                             chapters=[("", sections)], scenario="")
+
+
+def _distance(ratio: float) -> float:
+    """How far a ratio is from 1, the same for half as for twice."""
+    return abs(math.log(ratio)) if ratio > 0 else math.inf
+
+
+def _place(row: Row, keys: Sequence[str]) -> str:
+    return ", ".join(f"{name} {row[key]}" for key, name in short_names(keys).items())
+
+
+def _verdict(rows: Sequence[Row]) -> Verdict:
+    verdicts = {row["verdict"] for row in rows}
+    return Verdict("significant difference" if verdicts & set(SIGNIFICANT) else "untested" if "untested" in verdicts
+                   else "no difference" if verdicts == {"same"} else "no significant difference")
+
+
+def _sentences(ranked: Sequence[Row], rows: Sequence[Row], keys: Sequence[str]) -> list[str]:
+    """The largest difference, a significant one if there is any; and how many figures have each verdict."""
+    counts = {words: count for verdict, words in COUNTED.items()
+              if (count := sum(row["verdict"] == verdict for row in rows))}
+    tally = f"Of {len(rows)} {noun(len(rows), 'figures')}, " + listed(
+        [f"{count} {'is' if count == 1 else 'are'} {words}" for words, count in counts.items()])
+    tally += ": a single run has no confidence interval." if COUNTED["untested"] == list(counts or [""])[-1] else "."
+    if not ranked or (row := ranked[0])["verdict"] == "same":
+        return [tally]
+    place = _place(row, keys)
+    interval = "" if math.isnan(row["low"]) else f", 95 % CI {tell_ratio(row['low'])} to {tell_ratio(row['high'])}"
+    return [f"The largest {'significant ' * (row['verdict'] in SIGNIFICANT)}difference is in {name_of(row)}"
+            f"{place and f' with {place}'}: {tell_value(row, 'b')} in B and {tell_value(row, 'a')} in A "
+            f"(ratio {tell_ratio(row['ratio'])}{interval}).", tally]
+
+
+def _ratios(ranked: Sequence[Row], rows: Sequence[Row], keys: Sequence[str]) -> Section:
+    """The ratios that are farthest from 1, in the order of the table, on a logarithmic axis."""
+    chosen = {id(row) for row in ranked[:MOST_RATIOS]}
+    shown = [row for row in rows if id(row) in chosen]
+    finite = [row["ratio"] for row in shown if 0 < row["ratio"] < math.inf]
+    least: float
+    most: float
+    least, most = min([0.95, *finite]), max([1.05, *finite])
+    bounds = [row[end] for row in shown for end in ("low", "high") if 0 < row[end] < math.inf]
+    least, most = max(min([least, *bounds]), least / 4), min(max([most, *bounds]), most * 4)
+    margin = (most / least) ** 0.06
+    least, most = least / margin, most * margin
+
+    def within(value: float, otherwise: float) -> float:
+        return otherwise if math.isnan(value) else min(max(value, least), most)
+
+    data = []
+    for place, row in enumerate(shown):
+        x = within(row["ratio"], 1.0)
+        mark = "circle" if x == row["ratio"] else "triangle-right" if x < row["ratio"] else "triangle-left"
+        data.append({"type": "scatter", "mode": "markers", "x": [x], "y": [place], "legendgroup": row["verdict"],
+                     "marker": {"color": COLOURS[row["verdict"]], "size": 9, "symbol": mark}, "cliponaxis": False,
+                     "error_x": {"array": [within(row["high"], x) - x], "arrayminus": [x - within(row["low"], x)],
+                                 "thickness": 1.5, "width": 0, "color": COLOURS[row["verdict"]]},
+                     "text": [literal(f"{name_of(row)} {_place(row, keys)}: {tell_ratio(row['ratio'])}")],
+                     "hovertemplate": "%{text}<extra></extra>"})
+    labels = ["<br>".join(panels.label(text, 1) for text in (name_of(row), _place(row, keys)) if text)
+              for row in shown]
+    ticks: Figure
+    ticks = ({"tickmode": "array", "tickvals": [0.1, 0.2, 0.5, 1, 2, 5, 10], "tickformat": "~g"}
+             if 4 < most / least < 20 else panels.plain_scale([least, most]) if most / least >= 20 else {"nticks": 5})
+    return panels.panel("ratio B / A, with its 95 % confidence interval", {"data": data, "layout": {
+        **layout(""), "shapes": [{"type": "line", "yref": "paper", "y0": 0, "y1": 1, "x0": 1, "x1": 1,
+                                  "line": {"color": "#7F7F7F", "width": 1.2}}],
+        "xaxis": {**AXIS, **ticks, "type": "log", "range": [math.log10(least), math.log10(most)],
+                  "title": title("B / A")},
+        "yaxis": {**AXIS, "tickmode": "array", "tickvals": list(range(len(shown))), "ticktext": labels,
+                  "tickfont": {"size": 11}, "range": [len(shown) - 0.5, -0.5]}}},
+        [(name, colour) for name, colour in COLOURS.items() if any(row["verdict"] == name for row in shown)],
+        f"The {len(shown)} largest differences of {len(ranked)}." * (len(shown) < len(ranked)))
