@@ -127,7 +127,7 @@ def test_points_are_matched_by_what_their_values_mean():
 
     assert means(found)[["link.delay", "qos", "point_b", "ratio"]].values.tolist() == [
         ["1s", "0", 4, 2], ["1s", "1", 2, 2], ["2s", "0", 3, 2], ["2s", "1", 1, 2]]
-    assert found.notes == ["Left out for lack of a partner: 2 of the 6 points of A."]
+    assert found.notes == ["Omitted for lack of a matching point: 2 of the 6 points of A."]
     (axes,) = found.plot(LATENCY, "mean").axes
     assert [label.get_text() for label in axes.get_yticklabels()] == ["1s, 0", "1s, 1", "2s, 0", "2s, 1"]
     assert list(axes.lines[-1].get_xdata()) == [2] * 4

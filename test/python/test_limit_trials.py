@@ -131,7 +131,7 @@ def sender(interval, qos=0, payload="100B", **more):
 @pytest.mark.parametrize("scenario, capacity, words", [
     (sender(1, qos=1, **{"network.link.delay": "50ms"}), 20 / 0.1, "in-flight window of publisher1"),
     (sender(1, qos=1, **{"network.link.delay": "50ms", "mqtt.protocolVersion": 5, "mqtt.sendMaximum": 100}),
-     20 / 0.1, "20 before it are not acknowledged (the broker's Receive Maximum"),
+     20 / 0.1, "20 earlier ones are unacknowledged (the broker's Receive Maximum"),
     (sender(1, payload="1KB", **{"network.link.delay": "50ms", "network.tcp.sendBuffer": "16KB"}),
      16384 / 1045 / 0.1, "socket buffer, which is full"),
     (sender(1, **{"network.link.rate": "1Mbps", "network.link.duty": 0.01, "mqtt.keepAlive": "0s"}),
@@ -168,8 +168,8 @@ def test_the_only_group_is_also_the_first(publishers):
 def test_a_key_ends_only_in_the_direction_of_the_search():
     scenario = {"network.fidelity": "message", "traffic": {"duration": "3s", "publishers": {"interval": "1s"}}}
 
-    assert "1; more tries may find one" in str(il.find(scenario, COUNT, "p95 latency < 1s", tries=1))
-    assert "1; the key goes no further" in str(il.find(scenario, COUNT, "p95 latency < 1s", least=True))
+    assert "1; a higher --tries may find one" in str(il.find(scenario, COUNT, "p95 latency < 1s", tries=1))
+    assert "1; the key's range ends there" in str(il.find(scenario, COUNT, "p95 latency < 1s", least=True))
 
 
 def test_an_expensive_trial_is_announced_with_its_cost_before_it_runs(monkeypatch, capsys):

@@ -91,7 +91,8 @@ def test_a_link_limits_and_the_broker_would_be_next():
 
     assert_close(limit, 1.2e6 / 8 / 1099)
     assert limit.kind == "link" and "to subscriber1" in limit.cause
-    assert limit.raised == pytest.approx(1 / WORK, rel=0.08) and "then the CPU of broker is full" in str(limit)
+    assert limit.raised == pytest.approx(1 / WORK, rel=0.08)
+    assert "the next bottleneck is the CPU of broker" in str(limit)
 
 
 def test_the_window_of_qos_1_limits_to_its_size_each_round_trip():
@@ -212,9 +213,9 @@ def test_the_command_says_the_limit_writes_its_tries_and_keeps_them(folder):
     table, made = (out / "limit.csv").read_text(), {path: path.stat().st_mtime_ns for path in out.glob("**/run1/*.csv")}
     again, _, _ = command(*arguments, "--jobs", "1", cwd=folder)
 
-    assert code == 0 and "\nwhat limits: the CPU of broker" in printed
+    assert code == 0 and "\nbottleneck: the CPU of broker" in printed
     assert table.startswith(f"try,{COUNT},holds,p95_latency_s,growth,fullest_core,core_busy")
-    assert table.count("\n") - 1 == printed.count("  holds  ") + printed.count("  fails  ")
+    assert table.count("\n") - 1 == printed.count("  passes  ") + printed.count("  fails   ")
     assert (folder / printed.partition("report:  ")[2].split()[0]).is_file()
     assert again.partition("took")[0] == printed.partition("took")[0] and (out / "limit.csv").read_text() == table
     assert made == {path: path.stat().st_mtime_ns for path in made}
@@ -223,18 +224,18 @@ def test_the_command_says_the_limit_writes_its_tries_and_keeps_them(folder):
 def test_a_condition_that_never_holds_is_a_failure(folder):
     printed, _, code = command("find", "plant.yaml", COUNT, "--while", "p95 latency < 1ms", cwd=folder)
 
-    assert code == 1 and f"holds with no {COUNT} from 1 to 10" in printed
+    assert code == 1 and f"is not met by any {COUNT} from 1 to 10" in printed
 
 
 @pytest.mark.parametrize("key, condition, words", [
     ("traffic.publishers.cuont", "latency < 1s", "did you mean 'count'"),
     ("count", "latency < 1s", "found traffic.publishers.count, traffic.subscribers.count"),
-    ("network.transport", "latency < 1s", "expected a key that holds a number, got 'tcp'"),
+    ("network.transport", "latency < 1s", "expected a key with a numeric value, got 'tcp'"),
     (COUNT, "latency", "expected a quantity, < or >, and a value"),
     (COUNT, "latency < 1", "expected a value such as 250ms"),
     (COUNT, "latency < 0,5s", "expected a value such as 250ms"),
     (COUNT, "cpu < 80", "expected a value such as 1%"),
-    (COUNT, "latency < 1s or loss < 1%", "clauses that 'and' joins"),
+    (COUNT, "latency < 1s or loss < 1%", "clauses joined by 'and'"),
     (COUNT, "peer cpu < 80%", "got 'peer'"),
     (COUNT, "p95 latncy < 1s", "latency, loss")])
 def test_bad_input_is_one_line(folder, key, condition, words):

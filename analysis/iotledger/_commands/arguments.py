@@ -26,23 +26,23 @@ Commands: TypeAlias = "argparse._SubParsersAction[Parser]"
 def add_scenario(command: argparse.ArgumentParser, has_jobs: bool = True) -> None:
     """The arguments of commands that run a scenario."""
     command.add_argument("scenario", metavar="SCENARIO.yaml", type=lambda text: places.find_scenario(to_path(text)),
-                         help="a file, or the name of one that comes with the program, as quickstart")
+                         help="a file, or the name of a bundled scenario, such as quickstart")
     command.add_argument("--set", metavar="KEY=VALUE", action="append", default=[], dest="settings",
-                         help="set a key of the scenario, as keyVerification.devices=50 or "
+                         help="override a key of the scenario, such as keyVerification.devices=50 or "
                               "traffic.publishers[1].payload=2KB")
-    command.add_argument("--seed", metavar="N", help="set the scenario's seed")
+    command.add_argument("--seed", metavar="N", help="override the scenario's seed")
     if has_jobs:
         command.add_argument("--jobs", metavar="N", type=to_count,
-                             help="runs at a time (default: one for each core)")
+                             help="number of parallel runs (default: one per core)")
 
 
 def add_pcap(command: argparse.ArgumentParser) -> None:
     """The arguments that record packets."""
     command.add_argument("--pcap", action="store_const", const=["*"], default=[],
-                         help="record every node's link for Wireshark, as pcap/NODE.pcap of each run")
+                         help="capture every node's packets for Wireshark, in pcap/NODE.pcap of each run")
     command.add_argument("--pcap-nodes", metavar="NODES", dest="pcap",
                          type=lambda text: text.split(","),
-                         help="record only these: names or globs, as broker,device1*")
+                         help="capture only these nodes: names or globs, such as broker,device1*")
 
 
 def to_path(text: str) -> Path:

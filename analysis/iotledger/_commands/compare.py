@@ -16,16 +16,16 @@ from .errors import DONE, BadInput, one_line, unwritable
 
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
-    compare = commands.add_parser("compare", help="two results side by side: ratios, their confidence, and a plot")
-    compare.add_argument("a", metavar="A", type=to_path, help="the folder of results that the other is measured by")
-    compare.add_argument("b", metavar="B", type=to_path, help="the other folder; ratios are B / A")
+    compare = commands.add_parser("compare", help="compare two results: ratios, confidence intervals and a plot")
+    compare.add_argument("a", metavar="A", type=to_path, help="folder of the baseline result")
+    compare.add_argument("b", metavar="B", type=to_path, help="folder of the other result; ratios are B / A")
     compare.add_argument("--quantity", metavar="NAME", action="append", default=[],
-                         help="show this quantity of summary.csv, or all that end so, as cpu (default: latencies, "
-                         "throughput, and what failed)")
+                         help="show this quantity of summary.csv, or all with this suffix, such as cpu "
+                         "(default: latencies, throughput and failures)")
     compare.add_argument("--statistic", metavar="NAME", action="append", default=[],
-                         help="show mean, p50, p95, p99 or max (default: mean, of latencies also p95)")
+                         help="show mean, p50, p95, p99 or max (default: mean, and for latencies also p95)")
     compare.add_argument("--out", metavar="DIR", type=to_path,
-                         help="where comparison.csv, .png and .html go (default: results/A-vs-B)")
+                         help="folder for comparison.csv, .png and .html (default: results/A-vs-B)")
     add_json(compare)
     compare.set_defaults(command=with_json(execute))
 

@@ -19,24 +19,26 @@ from .errors import DONE, FAILED, BadInput, refuse, tell_failures, unwritable, w
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     find = commands.add_parser(
-        "find", help="search the greatest value of a key with which a condition holds, and what limits it",
-        epilog="Exit code: 0 it holds with some value; 1 with none, or a run failed; 2 bad usage or bad input.")
+        "find", help="search for the maximum value of a key that meets a condition, and name the bottleneck",
+        epilog="Exit code: 0 some value meets the condition; 1 none does, or a run failed; 2 bad usage or bad input.")
     add_scenario(find)
-    find.add_argument("key", metavar="KEY", help="as traffic.publishers.count, or enough of it, as create.tps")
+    find.add_argument("key", metavar="KEY",
+                      help="a key such as traffic.publishers.count, or an unambiguous part of one, such as create.tps")
     find.add_argument("--while", metavar="CONDITION", dest="condition", required=True,
-                      help="as 'p95 latency < 1s and loss < 1%% and broker cpu < 70%%'; also on success, throughput, "
-                      "link, disk, memory, and any quantity of summary.csv")
+                      help="such as 'p95 latency < 1s and loss < 1%% and broker cpu < 70%%'; clauses can also use "
+                      "success, throughput, link, disk, memory, and any quantity of summary.csv")
     find.add_argument("--from", metavar="VALUE", dest="start", help="the first value to try (default: the scenario's)")
     find.add_argument("--least", action="store_const", const=True,
-                      help="search the least value (default for keys of which more helps: rates of links, cores …)")
-    find.add_argument("--greatest", action="store_const", const=False, dest="least", help="search the greatest")
+                      help="search for the minimum (default where a higher value helps: link rates, cores …)")
+    find.add_argument("--greatest", action="store_const", const=False, dest="least", help="search for the maximum")
     find.add_argument("--tries", metavar="N", type=to_count, default=10,
-                      help="values to try at most; as many again if a check refutes the limit (default: 10)")
+                      help="maximum number of values to try; as many more are allowed if a confirmation run "
+                      "contradicts its trial (default: 10)")
     find.add_argument("--as-written", action="store_true",
-                      help="change nothing but the key; without it trials are at message level where that is right, "
-                      "and last as long as the condition needs")
+                      help="change nothing but the key; otherwise trials run at message level where that is accurate, "
+                      "and only as long as the condition requires")
     find.add_argument("--out", metavar="DIR", type=to_path,
-                      help="where limit.csv and the tries go (default: results/<name of the scenario>-limit)")
+                      help="folder for limit.csv and the trials (default: results/<scenario name>-limit)")
     add_json(find)
     find.set_defaults(command=with_json(execute), pcap=[])
 
@@ -59,10 +61,10 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
                                fixed)
         warn(core.warnings)
         changes = ", ".join(f"{key} {value}" for key, value in search.changes.items())
-        print(f"tries of {search.key.name}{changes and f', the first with {changes}'}:", flush=True)
+        print(f"trials of {search.key.name}{changes and f', the first with {changes}'}:", flush=True)
         limit = search.run(out, options.tries, options.jobs, progress.for_stream, lambda line: print(line, flush=True))
     except sweeps.SweepInterrupted:
-        print(f"interrupted: the tries are kept in {out}; the same command goes on from there", file=sys.stderr)
+        print(f"interrupted: the trials are kept in {out}; repeat the command to continue", file=sys.stderr)
         return FAILED
     except sweeps.SweepError as error:
         return tell_failures(error, out)
@@ -70,7 +72,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
         raise unwritable(error, out) if error.errno else BadInput(f"{error}; choose another with --out") from None
     except (Exception, SystemExit) as error:
         return refuse(error)
-    print(f"{limit}\ntries:   {out / limits.TABLE}")
+    print(f"{limit}\ntrials:  {out / limits.TABLE}")
     print(f"report:  {out / 'report.html'}")
     print(f"took:    {progress.human_time(time.monotonic() - began)}")
     fields.update(scenario=core.name, key=limit.key, unit=search.key.unit or "1", condition=options.condition,

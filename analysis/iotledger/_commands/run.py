@@ -25,36 +25,36 @@ def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     run = commands.add_parser(
         "run", help="run a scenario, or every point of its sweep",
-        epilog="Exit code: 0 done; 1 a point does not meet the requirement, a run failed, or nothing succeeded in "
-        "any; 2 bad usage or bad input.")
+        epilog="Exit code: 0 success; 1 a point does not meet the requirement, a run failed, or no operation "
+        "succeeded in any run; 2 bad usage or bad input.")
     add_scenario(run)
     run.add_argument("--require", metavar="CONDITION", action="append", default=[],
-                     help="what every run has to meet, as 'p95 latency < 1s and loss < 0.1%%'; overrides the key "
-                     "require (doc/ci.rst)")
+                     help="condition that every run must meet, such as 'p95 latency < 1s and loss < 0.1%%'; "
+                     "overrides the key require (doc/ci.rst)")
     add_all(run)
     add_json(run)
     run.add_argument("--cores", metavar="N", type=to_count, default=0,
-                     help="cores for each run: its sites, or its bridged brokers, simulate side by side; the results "
+                     help="CPU cores per run: its sites or bridged brokers are simulated in parallel; the results "
                      "are the same for any N")
     run.add_argument("--executor", metavar="WHERE", type=_executor,
-                     help="make the runs on other machines, which see the output folder under the same path: "
+                     help="execute the runs on other machines, which must see the results folder under the same path: "
                      "dask://HOST:PORT, or mpi if mpiexec started this command")
     run.add_argument("--out", metavar="DIR", type=to_path,
-                     help="where results go (default: results/<name of the scenario>)")
+                     help="results folder (default: results/<scenario name>)")
     run.add_argument("--replace", action="store_true",
-                     help="let results of another scenario go that are there; without it they are "
-                     "refused, while the same scenario goes on from the runs that are there")
+                     help="delete existing results of another scenario, which are otherwise an error; with the same "
+                     "scenario, only the missing runs are executed")
     run.add_argument("--keep", action="store_true",
-                     help="keep finished runs that another build of the program made; without it they are named "
-                     "and made anew")
+                     help="keep finished runs from another build of the simulator; otherwise they are repeated, "
+                     "with a warning")
     add_pcap(run)
     run.add_argument("--netanim", action="store_true",
-                     help="write the packets as netanim.xml of each run, for the program NetAnim")
+                     help="write each run's packets to netanim.xml, for the NetAnim viewer")
     run.add_argument("--messages", action="store_true",
-                     help="write every message between a device and the broker as messages.csv, "
+                     help="write every message between a device and the broker to messages.csv, "
                      "and draw the first exchange in the report")
     run.add_argument("--export-blocks", metavar="DIR", type=to_path,
-                     help="write a ledger's blocks, of the first run of each point, as block_N.pb "
+                     help="export the ledger's blocks from the first run of each point as block_N.pb "
                      "into DIR, for Fabric's own tools")
     run.set_defaults(command=with_json(execute))
 

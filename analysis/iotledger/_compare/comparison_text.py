@@ -58,7 +58,7 @@ def print_rows(rows: pd.DataFrame, keys: Sequence[str]) -> None:
     print_table("B compared with A: means unless a statistic is named, and the 95 % confidence interval of B / A",
                 *table_of(rows.head(MOST_ROWS), keys), texts=("quantity", "B is"))
     if len(rows) > MOST_ROWS:
-        print(f"and {len(rows) - MOST_ROWS} more rows: choose a quantity or a statistic")
+        print(f"and {len(rows) - MOST_ROWS} more rows: select a quantity or a statistic")
     if (rows["verdict"] == "untested").any():
         print(SINGLE)
 

@@ -94,7 +94,7 @@ def match(a: Side, b: Side) -> tuple[list[Pair], list[str]]:
     notes = [f"Only {side.letter} sweeps {key}; {other.letter} has {other.fixed(key)}." for key, side, other in own]
     for side, paired in ((a, {pair.a for pair in pairs}), (b, {pair.b for pair in pairs})):
         if len(paired) < len(side.points):
-            notes.append(f"Left out for lack of a partner: {len(side.points) - len(paired)} of the "
+            notes.append(f"Omitted for lack of a matching point: {len(side.points) - len(paired)} of the "
                          f"{len(side.points)} points of {side.letter}.")
     return pairs, notes
 

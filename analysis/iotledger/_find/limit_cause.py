@@ -17,11 +17,11 @@ from .._subjects.outcomes import other_reasons
 from .._subjects.transactions import error_messages
 
 REMEDIES = {
-    "cpu": "twice the speed of the machines of the role {role}",
-    "thread": "twice the speed of a core of {node}",
-    "disk": "disks of the role {role} that are twice as fast",
-    "sending": "twice the rate of the link of {node}",
-    "receiving": "twice the rate of the link of {node}",
+    "cpu": "twice the CPU speed of the {role} hosts",
+    "thread": "twice the core speed of {node}",
+    "disk": "twice the disk speed of the {role} hosts",
+    "sending": "twice the link rate of {node}",
+    "receiving": "twice the link rate of {node}",
     "trunk": "twice network.trunk.rate",
     "outbox": "twice mqtt.maxInflightMessages",
 }
@@ -70,25 +70,26 @@ def find(over: Outcome, under: Outcome | None, broken: Sequence[Clause], probe: 
     if failure and is_loss:
         return failure
     if over.sent < SENT:
-        return Cause("clients", f"the clients, which send only {percent(over.sent)} of the rate that is asked for",
+        return Cause("clients", f"the clients, which send only {percent(over.sent)} of the target rate",
                      "twice workload.workers")
     slowest = max(over.uses, key=lambda use: use.wait, default=None)
     if slowest and slowest.wait > latency / 4 and not over.growth:  # full for a while only, as by a burst
         same = [use for use in over.uses if (use.kind, use.role) == ("cpu", slowest.role)]
         use = same[0] if slowest.kind == "inbox" and same else slowest
-        return _of_use(use)._replace(text=f"{use.name}, for which work waits up to {human(slowest.wait, 's')}")
+        return _of_use(use)._replace(text=f"{use.name}, with a queueing delay of up to {human(slowest.wait, 's')}")
     if over.uses and over.uses[0].busy >= 0.5 and not over.growth:
         return _of_use(over.uses[0])
     for use in over.uses if not over.growth else ():
         if use.peak >= FULL and use.kind in FAMILIES["link"]:  # a large message waits at its sender, not at the link
-            return _of_use(use)._replace(text=f"{use.name}, which is full at times ({percent(use.busy)} in all)")
+            return _of_use(use)._replace(
+                text=f"{use.name}, which is saturated intermittently (mean utilization {percent(use.busy)})")
     return _of_parts(over, {clause.subject.lower() for clause in broken})
 
 
 def of_outbox(use: Use) -> Cause:
     """A broker's in-flight window towards a subscriber."""
-    return Cause("queue", f"{use.name}, where messages wait up to {human(use.wait, 's')} until a subscriber has "
-                 "acknowledged those before: the in-flight window is full", REMEDIES["outbox"], use)
+    return Cause("queue", f"{use.name}, where messages wait up to {human(use.wait, 's')} for a subscriber to "
+                 "acknowledge earlier ones: the in-flight window is full", REMEDIES["outbox"], use)
 
 
 def _of_use(use: Use) -> Cause:
@@ -131,7 +132,7 @@ def _of_failures(outcome: Outcome) -> Cause | None:
     is_late = re.search(r"(?i)time-?out|timed out|deadline|keep-alive", f"{end} {reason}")
     share = count / sum(len(flow.rows) for flow in outcome.main)
     return Cause("time-out" if is_late else "queue" if re.search(r"(?i)limit|full|dropped", reason) else "failure",
-                 f"{'a time-out: ' if is_late else ''}{percent(share)} end as {end}{reason and f' ({reason})'}")
+                 f"{'timeouts: ' if is_late else ''}{percent(share)} end as {end}{reason and f' ({reason})'}")
 
 
 def _of_parts(outcome: Outcome, named: set[str]) -> Cause:
@@ -144,17 +145,17 @@ def _of_parts(outcome: Outcome, named: set[str]) -> Cause:
     parts = parts.drop([name.removesuffix("cut") + "commit" for name in parts.index if name.endswith(".cut")],
                        errors="ignore")  # the sum of three stages
     if parts.empty and outcome.growth:
-        return Cause("queue", "no machine or link is full, but a queue grows")
+        return Cause("queue", "no host or link is saturated, but a queue grows")
     if parts.empty:
-        return Cause("latency", "nothing is full: the time goes to the links, by their rates, delays and losses")
+        return Cause("latency", "nothing is saturated: the latency comes from the links' rates, delays and losses")
     part = parts["mean"].idxmax()
-    text = f"{part} takes {human(parts['mean'].max(), 's')} in the mean"
+    text = f"{part} takes {human(parts['mean'].max(), 's')} on average"
     if outcome.growth:
-        return Cause("queue", f"no machine or link is full, but a queue grows: {text}")
+        return Cause("queue", f"no host or link is saturated, but a queue grows: {text}")
     blocks = outcome.tables.blocks
     if re.search(r"\.cut$|commit|order", part) and len(blocks) and (blocks["reason"] == "timeout").mean() > 0.5:
-        return Cause("time-out", f"the time-out fabric.BatchTimeout, for which blocks wait: {text}")
-    return Cause("latency", f"nothing is full: {text}")
+        return Cause("time-out", f"the batch timeout (fabric.BatchTimeout), for which blocks wait: {text}")
+    return Cause("latency", f"nothing is saturated: {text}")
 
 
 def changes_key(cause: Cause, key: str) -> bool:

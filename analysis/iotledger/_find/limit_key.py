@@ -94,7 +94,7 @@ class Key:
         kind, text = row.get("single") or row["type"], place.text or ""
         quantity = parse_quantity(text)
         if quantity is None or kind not in (*BASES, "", "text"):
-            raise ValueError(f"{name}: expected a key that holds a number, got '{text}'")
+            raise ValueError(f"{name}: expected a key with a numeric value, got '{text}'")
         unit = BASES.get(kind, quantity[1])
         is_whole = unit == "B" or kind == "count" or (
             kind not in BASES and text.isdecimal() and not name.lower().endswith("tps"))

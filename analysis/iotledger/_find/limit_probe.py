@@ -90,7 +90,7 @@ def _windows(tree: Tree, over: Trial) -> Iterator[Suspect]:
             size, source = RECEIVE_MAXIMUM, "the broker's Receive Maximum, which MQTT 3.1.1 does not have"
     yield Suspect("the clients' in-flight window", lifted, Cause(
         "queue", f"the in-flight window of {_slowest(over) or 'a client'}, which is full: a message waits while "
-        f"{size} before it are not acknowledged ({source})", remedy))
+        f"{size} earlier ones are unacknowledged ({source})", remedy))
 
 
 def _transport(tree: Tree, over: Trial) -> Iterator[Suspect]:
@@ -100,19 +100,19 @@ def _transport(tree: Tree, over: Trial) -> Iterator[Suspect]:
     if least or over.outcome.growth:
         keys = " and ".join(key for key, size in buffers.items() if size == least)
         yield Suspect("the socket buffers' limit", dict.fromkeys(buffers, LARGE), Cause(
-            "queue", f"a socket buffer, which is full: TCP sends no more than "
-            f"{human(least, 'B') if least else 'the largest that Linux tunes'} in a round trip ({keys})",
+            "queue", f"a socket buffer, which is full: TCP sends at most "
+            f"{human(least, 'B') if least else 'the autotuning limit of Linux'} per round trip ({keys})",
             f"twice {keys}" if least else ""))
     duties = [number(link["duty"]) for link in (network["link"], *network["links"]) if "duty" in link]
     if min(duties, default=1.0) < 1:
-        share = f" {percent(min(duties))}" if len(set(duties) - {1.0}) == 1 else " a share"
+        share = f" {percent(min(duties))}" if len(set(duties) - {1.0}) == 1 else " a fraction"
         yield Suspect("the duty cycle", _of_links(network, ("link",), "duty", "1"), Cause(
-            "link", f"the duty cycle of {_slowest(over) or 'a radio'}, which is used up: it may send only{share} of "
+            "link", f"the duty cycle of {_slowest(over) or 'a radio'}, which is exhausted: it may send only{share} of "
             "the time", "twice the duty cycle" if min(duties) <= 0.5 else ""))
     if over.outcome.growth and "gateways" in tree.get("platform", {}) and number(tree["platform"]["gateways"]["count"]):
-        yield Suspect("the gateways' limit of calls",
+        yield Suspect("the gateways' call limit",
                       dict.fromkeys(("platform.gateways.maxCalls", "fabric.limits.gatewayService"), WIDE),
-                      Cause("queue", "the calls that a gateway may have under way (platform.gateways.maxCalls)"))
+                      Cause("queue", "a gateway's limit on concurrent calls (platform.gateways.maxCalls)"))
 
 
 def _last_resorts(tree: Tree, over: Trial) -> Iterator[Suspect]:

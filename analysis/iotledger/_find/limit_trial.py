@@ -98,7 +98,7 @@ class Runner:
         costs = [self.expect(own) for own in variants]
         cost = limit_cost.Cost(max(own.seconds for own in costs), sum(own.memory for own in costs))
         if self.say:
-            self.say(f"{text}: this takes {cost}; Ctrl-C keeps the trials so far" if cost.is_high else text)
+            self.say(f"{text}: this takes {cost}; Ctrl-C keeps the finished trials" if cost.is_high else text)
         elif cost.is_high:
             warnings.warn(f"find is {text} for {self.key.name}: this takes {cost}", stacklevel=2)
 
@@ -126,7 +126,7 @@ class Runner:
         outcome = Outcome(Tables(folder, plan.points), demand.fatal_growth(variant.written), demand.tail, publishers)
         measured = [self._measure(clause, outcome) for clause in self.clauses]
         overload = (str(outcome.backlog) if outcome.backlog else
-                    f"a queue grows by {human(outcome.growth, 's')} each second" if outcome.growth else
+                    f"a queue grows by {human(outcome.growth, 's')} per second" if outcome.growth else
                     f"the clients send only {percent(outcome.sent)}" if outcome.sent < SENT else "")
         load = self.load(variant.value)
         if all(own.load != load for own in self._measured):

@@ -88,7 +88,7 @@ class Search:
                  fixed: Collection[str] | None = ()):
         """Checks what is asked. @param fixed as `Variants` has it @throws ValueError"""
         if scenario.axes:
-            warnings.warn(f"find leaves out the sweep over {', '.join(scenario.axes)}", stacklevel=3)
+            warnings.warn(f"find ignores the sweep over {', '.join(scenario.axes)}", stacklevel=3)
         scenario = scenario.at_point({})
         self.clauses = conditions.parse(condition)
         self.key = Key.of(scenario, key)
@@ -146,7 +146,7 @@ class Search:
         checks = {value: self._variants.checks(value, lambda own: runner.expect(own).seconds) for value in values}
         is_whole = all(any(own.is_as_written for own in variants) for variants in checks.values())
         trials = runner.run([own for variants in checks.values() for own in variants],
-                            f"checking {{}} {'in' if is_whole else 'closer to'} the scenario as written")
+                            f"checking {{}} {'in' if is_whole else 'closer to'} the unmodified scenario")
         for value, variants in checks.items():
             first, *others = (own for own in trials if own.value == value)
             if first.variant.is_prolonged:  # as written the round is a burst, in which queues may grow
@@ -180,7 +180,7 @@ class Search:
             try:
                 variants.append(self._variants.quick(value))
             except ValueError as error:
-                self._refusal = f"the scenario does not take {self.key.write(value)} ({error})"
+                self._refusal = f"the scenario rejects {self.key.write(value)} ({error})"
         return variants[:1] if any(runner.expect(own).is_high for own in variants) else variants
 
     def _shorten_leap(self, variants: list[Variant], runner: Runner) -> list[Variant]:
@@ -214,7 +214,7 @@ class Search:
         said = [f"{clause.text} {clause.tell(value)}" for clause, value in zip(self.clauses, own.measured)]
         said += [own.overload] if own.overload else []
         said += [f"{use.name.removeprefix('the ')} {percent(use.busy)}" for use in own.outcome.uses[:1]]
-        return f"{self.key.write(own.value):>10}  {again}{'holds' if own.holds else 'fails'}  {', '.join(said)}"
+        return f"{self.key.write(own.value):>10}  {again}{'passes' if own.holds else 'fails '}  {', '.join(said)}"
 
     def _table(self, out: Path) -> str:
         rows = []
@@ -253,15 +253,15 @@ class Search:
             factor, then = limit_cause.next_full(cause, best.outcome)
             raised = float(f"{self._load(self._load(best.value) * factor):.2g}")
             raised = max(round(raised), 1) if self.key.is_whole else raised
-            then = then and f"; then {then} is full"
-            outlook.append(f"{cause.remedy} would bring about {self.key.write(raised)}{then}")
+            then = then and f"; the next bottleneck is {then}"
+            outlook.append(f"{cause.remedy} would move the limit to about {self.key.write(raised)}{then}")
         if best:
             sweeps.execute(best.plan, replace=True)  # its run is there: this makes the report
         is_confirmed = bool(best and self._verdicts[best.value].is_as_written)
         limit_report.write(runner.out, self.key, self.clauses, limit_report.Finding(
             self._condition, self._is_least, best, over, limit, cause.text, check, outlook, is_confirmed),
             [(own.trial, own.is_as_written) for own in self._verdicts.values()])
-        lines = [limit, *filter(None, [check]), *([f"what limits: {cause.text}"] if over else []), *outlook]
+        lines = [limit, *filter(None, [check]), *([f"bottleneck: {cause.text}"] if over else []), *outlook]
         return Limit(self.key.name, best.value if best else None, over.value if over else None, cause.kind, cause.text,
                      raised, columns.read(runner.out / TABLE), Result(best.plan.out) if best else None,
                      "\n".join(lines), is_confirmed, self.key.by_group(best.value) if best else {})
@@ -275,22 +275,23 @@ class Search:
     def _tell_check(self, best: Trial, runner: Runner) -> str:
         verdict, value = self._verdicts[best.value], self.key.write(best.value)
         if verdict.is_as_written:
-            return f"confirmed: it holds with {value} in the scenario as written"
+            return f"confirmed: the unmodified scenario meets the condition with {value}"
         runs = ", and with ".join(" and ".join(f"{key} {text}" for key, text in own.changes.items() if key != CRYPTO)
                                   for own in verdict.checks)
         longest = max(verdict.checks, key=lambda own: limit_length.of_run(own.tree))
         missed = ", ".join(limit_length.left_out(longest.tree)) if DURATION in longest.changes else ""
         try:
-            why = f"As written, a run takes {runner.expect(self._variants.written(best.value))}; --as-written makes it"
+            cost = runner.expect(self._variants.written(best.value))
+            why = f"The unmodified scenario takes {cost}; use --as-written to run it"
         except ValueError as error:
-            why = f"As written, the scenario does not take it ({error})"
-        return f"not confirmed: {value} was run only with {runs}{missed and f', which may leave out {missed}'}. {why}"
+            why = f"The unmodified scenario rejects this value ({error})"
+        return f"not confirmed: {value} was run only with {runs}{missed and f', which may miss {missed}'}. {why}"
 
     def _foretell(self, last: Trial) -> list[str]:
         """What would be full first beyond the last trial: of what has grown since the one before, the fullest."""
         before = sorted((own.trial for own in self._verdicts.values()), key=lambda own: self._load(own.value))[-2:][0]
         earlier = {(use.kind, use.role): use.busy for use in before.outcome.uses}
-        return [f"{use.name} is busy {percent(use.busy)} of the time there, and would be full at about "
+        return [f"{use.name} is busy {percent(use.busy)} of the time there, and would saturate at about "
                 f"{self.key.write(float(f'{self._load(self._load(last.value) / use.busy):.2g}'))}"
                 for use in last.outcome.uses if use.busy > 1.1 * earlier.get((use.kind, use.role), 1.0)][:1]
 
@@ -299,15 +300,15 @@ class Search:
         if not best:
             values = [value for value, own in self._verdicts.items() if not own.trial.holds]
             span = f"from {write(min(values))} to {write(max(values))}"
-            more = "; more tries may find one" if over and self._can_scale(over.value, 0.5) else ""
-            return f"no limit: {self._condition} holds with no {name} {span}{'' if self._refusal else more}"
-        holds = f"{self._condition} holds {'down' if self._is_least else 'up'} to {name} {self.key.tell(best.value)}"
+            more = "; a higher --tries may find one" if over and self._can_scale(over.value, 0.5) else ""
+            return f"no limit: {self._condition} is not met by any {name} {span}{'' if self._refusal else more}"
+        holds = f"{self._condition} is met {'down' if self._is_least else 'up'} to {name} {self.key.tell(best.value)}"
         if not over:
-            why = "more tries may find one" if self._can_scale(best.value, 2) else "the key goes no further"
+            why = "a higher --tries may find one" if self._can_scale(best.value, 2) else "the key's range ends there"
             return f"no limit: {holds}; {self._refusal or why}"
         ratio = self._load(over.value) / self._load(best.value)
         is_close = ratio <= limit_search.CLOSE or (self.key.is_whole and abs(over.value - best.value) == 1)
-        more = "" if is_close else "; more tries would come closer"
+        more = "" if is_close else "; a higher --tries would narrow this down"
         return f"limit: {holds}, and fails with {write(over.value)}{more}"
 
     def _can_scale(self, value: float, factor: float) -> bool:

@@ -144,7 +144,7 @@ def _tail(clause: Clause) -> float:
 def parse(condition: str) -> list[Clause]:
     """Reads clauses that `and` joins. @throws ValueError that says what was expected"""
     if re.search(r"\bor\b|\|\|", condition, re.IGNORECASE):
-        raise ValueError(f"condition: expected clauses that 'and' joins, got '{condition}'")
+        raise ValueError(f"condition: expected clauses joined by 'and', got '{condition}'")
     return [_parse_clause(text.strip()) for text in re.split(r"(?i)\band\b|&&?", condition)]
 
 
@@ -283,7 +283,7 @@ def measure(clause: Clause, outcome: Outcome, clauses: Sequence[Clause]) -> floa
         names = ([use.role for use in outcome.uses if use.kind in USED[quantity]] if quantity in USED else
                  [flow.name for flow in outcome.flows] if quantity in QUANTITIES and quantity != "memory" else
                  [*QUANTITIES, "a name from summary.csv"])
-        raise ValueError(f"condition: {clause.text}: expected what this scenario has"
+        raise ValueError(f"condition: {clause.text}: expected a quantity that this scenario has"
                          f"{''.join(f' ({own})' for own in [', '.join(dict.fromkeys(names))] if own)}, "
                          f"got '{clause.subject if quantity in QUANTITIES and clause.subject else clause.quantity}'")
     return max(values) if clause.is_upper else min(values)
