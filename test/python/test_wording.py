@@ -1,0 +1,90 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The manual and the help texts use the standard terms of the field, which readers know and search for."""
+
+import argparse
+import inspect
+import re
+from pathlib import Path
+
+import pytest
+
+import iotledger as il
+from iotledger import cli
+
+ROOT = Path(__file__).resolve().parents[2]
+# A paraphrase, as a regular expression, and what to write instead.
+GLOSSARY = {
+    r"(has|have) go wrong": "faults",
+    r"good ends?": "failures, successes",
+    r"went through": "succeeded",
+    r"endlessly late": "counted as infinite latency",
+    r"fullest|how full": "busiest, utilization",
+    r"lasting (session|key|connection)s?": "persistent",
+    r"(its|their|the|of|no) patience": "timeout",
+    r"goes before": "overrides",
+    r"lets? (them|(the )?results) go": "deletes",
+    r"beside": "compared with, in addition to, next to",
+    r"conditions? (holds?|held)": "is met",
+    r"(by|as|with) whole messages|by packets|messages as a whole": "at message level, at packet level",
+    r"parts? of your own": "plug-in",
+    r"parts of (a|the) latency": "stages",
+    r"whom it hit": "affected nodes",
+    r"mend(s|ed)?": "fix",
+    r"anew": "again",
+    r"(greatest|least) value": "maximum, minimum",
+    r"under way": "pending, in flight",
+    r"(is|are) given up": "times out, is abandoned",
+    r"mates": "peers of the same organization",
+    r"what (JSON|YAML) can say": "JSON-serializable",
+    r"for good": "permanently",
+    r"core-time": "CPU time",
+}
+
+
+def paraphrases(text):
+    """The paraphrases in a text, each with its standard term. Code and the names of keys and flags do not count."""
+    prose = " ".join(re.sub(r"``.+?``|`[^`<\n]+`(?!_)", "CODE", text).split())
+    return [f"'{found[0]}': write {term}" for pattern, term in GLOSSARY.items()
+            for found in re.finditer(rf"(?<![\w.-])(?:{pattern})\b", prose, re.IGNORECASE)]
+
+
+def pages():
+    """parameters.rst and tables.rst have the help of all keys, faults, columns and events."""
+    for path in (ROOT / "README.md", *sorted((ROOT / "doc").glob("*.rst"))):
+        yield path.name, path.read_text(encoding="utf-8")
+
+
+def commands():
+    yield "help", re.search(r"<<'HELP'\n(.*?)\nHELP\n", (ROOT / "iot-ledger").read_text(encoding="utf-8"), re.S)[1]
+    parser = cli.make_parser()
+    yield "--help", parser.format_help()
+    [subparsers] = [action for action in parser._actions if isinstance(action, argparse._SubParsersAction)]
+    for name, command in subparsers.choices.items():
+        yield f"{name} --help", command.format_help()
+
+
+def docstrings():
+    yield "iotledger", il.__doc__
+    for name in il.__all__:
+        thing = getattr(il, name)
+        yield name, inspect.getdoc(thing)
+        for owner in getattr(thing, "__mro__", ()):
+            for called, member in vars(owner).items():
+                if owner.__module__.startswith("iotledger") and (called.endswith("__") or not called.startswith("_")):
+                    yield f"{name}.{called}", inspect.getdoc(member) or ""
+
+
+def test_paraphrases_are_found_across_lines_but_not_in_code_or_names():
+    assert paraphrases("The Fullest core keeps a lasting\n    session.") == [
+        "'Fullest': write busiest, utilization", "'lasting session': write persistent"]
+    assert paraphrases("Besides ``a lasting session``, we recommend --least VALUE and traffic.patience.") == []
+
+
+@pytest.mark.parametrize("texts", [pages, commands, docstrings])
+def test_no_text_has_a_paraphrase_of_the_glossary(texts):
+    read = dict(texts())
+
+    assert len(read) > 5
+    assert [f"{place}: {found}" for place, text in read.items() for found in paraphrases(text)] == []
