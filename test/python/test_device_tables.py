@@ -63,7 +63,7 @@ def test_columns_of_numbers_are_quantities_over_their_finite_values(tmp_path, ca
     assert result.summary["unit"].tolist() == ["1", "s", "B", "1", "1"]
     assert re.search(r"sensor\.wait .* 2 .* 300 ms .* 200 ms", printed(found, capsys))
     plots = [json.loads(text) for text in re.findall(r"plots\.push\((.*)\);", page(result))]
-    wait = next(plot for plot in plots if "sensor.wait" in plot["layout"]["title"]["text"])
+    wait = next(plot for plot in plots if "sensor.wait" in plot["layout"].get("title", {}).get("text", ""))
     assert (wait["data"][1]["x"], wait["data"][1]["y"]) == ([1, 2], [200, 400])
 
 

@@ -133,7 +133,8 @@ def _tell_link(links: Sequence[Tree]) -> list[str]:
     """`wifi, 20 Mbps, 5 ms, 1 % loss`, in lines that fit a box."""
     profiles = [re.sub(r".*/|\.ya?ml$", "", str(link.get("profile", "none"))) for link in links]
     loss = _span(link.get("loss", 0) for link in links)
-    parts = [_either(name if name != "none" else "wired" for name in profiles) * (set(profiles) != {"none"}),
+    parts = [_either((name if name != "none" else "wired" for name in profiles), "profiles")
+             * (set(profiles) != {"none"}),
              *(_span(link[key] for link in links if key in link) for key in ("rate", "delay")),
              f"{loss} loss" * (loss != percent(0))]
     lines = wrap(", ".join(part.replace(" ", "\0") for part in parts if part), LINK_LETTERS, break_long_words=False,
@@ -154,9 +155,9 @@ def _span(values: Iterable[Any]) -> str:
     return f"{least} to {most} {name}" if len(quantities) > 1 else f"{most} {name}"
 
 
-def _either(words: Iterable[str]) -> str:
+def _either(words: Iterable[str], nouns: str = "variants") -> str:
     found = list(dict.fromkeys(words))
-    return " or ".join(found) if len(found) < 3 else f"{len(found)} profiles"
+    return " or ".join(found) if len(found) < 3 else f"{len(found)} {nouns}"
 
 
 def _settings(variants: Sequence[Tree]) -> list[str]:
@@ -166,7 +167,8 @@ def _settings(variants: Sequence[Tree]) -> list[str]:
     delays = [delay for own in topologies for row, of_row in enumerate(own.get("delays") or ())
               for column, delay in enumerate(of_row) if row != column]
     trunk = _span(network["trunk"]["delay"] for network in networks if "delay" in (network.get("trunk") or ()))
-    return [_either(f"{own['type']} topology" for own in topologies if "type" in own),
+    return [_either(f"{len(own['sites'])} {noun(len(own['sites']), 'sites')}" if own["type"] == "sites"
+                    else f"{own['type']} topology" for own in topologies if "type" in own),
             f"{_span(delays)} between sites" * (bool(_sites(variants[0])) and _span(delays) not in ("", "0 s")),
             f"trunk delay {trunk}" * (trunk not in ("", "0 s")),
             _either(str(own["transport"]).upper() for own in networks if "transport" in own),
