@@ -207,6 +207,11 @@ RunCalibration(const std::string& path,
 py::list
 DescribeKeys()
 {
+    // clang-format off
+    constexpr const char* SHAPES[]{"scalar", "profile", "file", "map", "named", "list", "rules",
+                                   "groups", "texts", "names", "nodes", "own", "free"};
+    // clang-format on
+    static_assert(std::size(SHAPES) == static_cast<std::size_t>(ScenarioShape::FREE) + 1);
     Section::Get("fabric"); // its library has the classes of some attributes
     py::list rows;
     for (const auto& key : ScenarioSchema::GetKeys())
@@ -228,6 +233,13 @@ DescribeKeys()
         row["attribute"] =
             key.GetTypeName().empty() ? "" : key.GetTypeName() + "::" + key.GetAttribute();
         row["help"] = key.GetHelp();
+        row["expected"] = key.GetExpected();
+        row["shape"] = SHAPES[static_cast<int>(key.GetShape())];
+        row["required"] = key.IsRequired();
+        row["optional"] = key.IsOptional();
+        row["sweepable"] = key.IsSweepable();
+        row["single"] = key.GetSingleForm() ? GetFormName(*key.GetSingleForm()) : "";
+        row["alone"] = key.CanStandAlone();
         rows.append(row);
     }
     return rows;
@@ -401,6 +413,7 @@ PYBIND11_MODULE(_core, m)
         .def("__copy__", [](const Scenario& scenario) { return Scenario(scenario); });
 
     BindRun(m);
+    BindCheck(m);
     m.def(
         "seconds",
         [](const std::string& text) {

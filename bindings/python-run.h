@@ -190,6 +190,7 @@ py::object MakePublish(DeviceNode& node,
                        const py::type& ack,
                        const py::tuple& outcomes);
 
+void BindCheck(py::module_& module);  //!< see python-check.cc
 void BindFuture(py::module_& module); //!< see python-future.cc, also for the two above
 void BindOwnParts(py::module_& module, py::class_<PythonRun>& run);   //!< see python-parts.cc
 void BindTraces(py::module_& module, py::class_<PythonRun>& run);     //!< see python-traces.cc

@@ -129,6 +129,12 @@ Scenario::Parse(const std::string& yaml, const std::string& source)
     return Scenario(ReadScenarioText(yaml, source));
 }
 
+Scenario
+Scenario::FromWritten(ScenarioValue written)
+{
+    return Scenario(std::move(written));
+}
+
 void
 Scenario::Set(const std::string& key, const std::string& yaml, const std::string& source)
 {

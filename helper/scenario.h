@@ -56,6 +56,10 @@ class Scenario
     /// ScenarioError
     static Scenario Parse(const std::string& yaml, const std::string& source = "text");
 
+    /// Checks a scenario that ReadScenarioFile has read, and that may have been edited since.
+    /// @throws ScenarioError
+    static Scenario FromWritten(ScenarioValue written);
+
     /**
      * Sets a key, or a whole section, to a YAML text, which replaces what was there. A key set so
      * is no longer swept: the user has fixed it. `sweep.KEY` sets the values of one axis.

@@ -8,6 +8,7 @@
 
 #include "ns3/channel-policies.h"
 #include "ns3/name-list.h"
+#include "ns3/near-names.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/text-pattern.h"
 
@@ -159,12 +160,11 @@ ReadAccessControl(const ScenarioValue& acls)
     {
         if (!IsAmong(entry.key, resources))
         {
-            const auto nearest = FindNearestName(entry.key, resources).first;
             throw ScenarioError(entry.location,
                                 name,
                                 "a resource of a peer",
                                 entry.key,
-                                "did you mean '" + nearest + "'?");
+                                SuggestName(entry.key, resources));
         }
         guards[entry.key] = ReadText(entry, name);
     }

@@ -6,6 +6,7 @@
 
 #include "ineffective-keys.h"
 
+#include "ns3/near-names.h"
 #include "ns3/scenario-fields.h"
 
 namespace ns3
@@ -40,8 +41,7 @@ IneffectiveKeys::ReportUnknown(const ScenarioEntry& entry,
                         map + "." + entry.key,
                         "a known key",
                         entry.key,
-                        known.empty() ? "there is none"
-                                      : "nearest: " + FindNearestName(entry.key, known).first);
+                        known.empty() ? "there is none" : SuggestName(entry.key, known));
 }
 
 void

@@ -8,6 +8,7 @@
 
 #include "ns3/name-list.h"
 #include "ns3/scenario-schema.h"
+#include "ns3/unknown-key.h"
 
 #include <algorithm>
 #include <set>
@@ -24,7 +25,7 @@ ScenarioParts::ScenarioParts(const ScenarioValue& scenario)
     {
         if (!ScenarioSchema::Find(entry.key) && !ScenarioSchema::IsSection(entry.key))
         {
-            ScenarioSchema::RefuseUnknown(entry.location, entry.key);
+            RefuseUnknownKey(entry.location, entry.key, entry.key, this);
         }
     }
     for (const auto* part : m_parts)

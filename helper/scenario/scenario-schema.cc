@@ -9,9 +9,9 @@
 #include "ns3/name-list.h"
 #include "ns3/scenario-error.h"
 #include "ns3/section-description.h"
+#include "ns3/unknown-key.h"
 
 #include <algorithm>
-#include <set>
 #include <stdexcept>
 #include <unordered_map>
 
@@ -203,34 +203,7 @@ ScenarioSchema::IsSetting(const ScenarioKey& key)
 void
 ScenarioSchema::RefuseUnknown(const ScenarioLocation& location, const std::string& name)
 {
-    const std::string pattern = ToPattern(name);
-    const size_t dot = pattern.rfind('.');
-    const std::string section = dot == std::string::npos ? "" : pattern.substr(0, dot + 1);
-    const std::string last = pattern.substr(section.size());
-    std::set<std::string> siblings;
-    std::vector<std::string> lastParts;
-    for (const auto& key : GetKeys())
-    {
-        const std::string& known = key.GetName();
-        lastParts.push_back(known.substr(known.rfind('.') + 1));
-        if (known.compare(0, section.size(), section) == 0)
-        {
-            siblings.insert(
-                known.substr(section.size(), known.find('.', section.size()) - section.size()));
-        }
-    }
-    auto [nearest, edits] = FindNearestName(last, {siblings.begin(), siblings.end()});
-    const auto [elsewhere, fewer] = FindNearestName(last, lastParts);
-    if (edits > 1 && fewer <= 1) // the right word in the wrong section
-    {
-        const auto at = std::find(lastParts.begin(), lastParts.end(), elsewhere);
-        nearest = GetKeys()[at - lastParts.begin()].GetName();
-    }
-    throw ScenarioError(location,
-                        name,
-                        "a known key",
-                        last,
-                        nearest.empty() ? "" : "did you mean '" + nearest + "'?");
+    RefuseUnknownKey(location, name, ToPattern(name), nullptr);
 }
 
 } // namespace iotledger

@@ -8,6 +8,7 @@
 
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
+#include "ns3/unknown-key.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -105,7 +106,10 @@ ResolveMap(const ScenarioValue& written,
     {
         if (!IsAmong(entry.key, fields))
         {
-            ScenarioSchema::RefuseUnknown(entry.location, JoinKey(name, entry.key));
+            RefuseUnknownKey(entry.location,
+                             JoinKey(name, entry.key),
+                             JoinKey(pattern, entry.key),
+                             parts);
         }
         add(entry.key, &entry.value);
     }

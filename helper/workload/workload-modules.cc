@@ -6,6 +6,7 @@
 
 #include "workload-modules.h"
 
+#include "ns3/near-names.h"
 #include "ns3/scenario-fields.h"
 
 #include <algorithm>
@@ -42,7 +43,7 @@ CheckEntry(const ScenarioValue& entry, const std::string& name)
                                 name + "." + key,
                                 "a known key",
                                 key,
-                                "nearest: " + FindNearestName(key, known).first);
+                                SuggestName(key, known));
         }
     }
     const ScenarioValue* when = entry.Find("when");

@@ -9,6 +9,7 @@
 #include "configtx-section.h"
 #include "ns3/name-list.h"
 
+#include "ns3/near-names.h"
 #include "ns3/scenario-error.h"
 #include "ns3/scenario-yaml.h"
 
@@ -237,7 +238,7 @@ class Profiles
                 names.empty() ? "a profile, but this section has none"
                               : "a profile of " + ListNames(names),
                 profile,
-                names.empty() ? "" : "nearest: " + FindNearestName(profile, names).first);
+                FindMisspeltName(profile, names).empty() ? "" : SuggestName(profile, names));
         }
         return m_section.Enter(
             profile,

@@ -7,6 +7,7 @@
 #include "configtx-section.h"
 
 #include "ns3/go-duration.h"
+#include "ns3/near-names.h"
 #include "ns3/scenario-error.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
@@ -99,7 +100,7 @@ ConfigtxSection::ConfigtxSection(const ScenarioValue& map,
                                 GetKey(entry.key),
                                 "a key of configtx.yaml",
                                 entry.key,
-                                "nearest: " + FindNearestName(entry.key, names).first);
+                                SuggestName(entry.key, names));
         }
     }
 }

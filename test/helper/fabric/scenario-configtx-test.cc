@@ -228,7 +228,8 @@ TEST(ScenarioLedger, FaultsOfAConfigtxFileAreSaidWithItsLines)
 {
     const ConfigtxFolder folder;
     EXPECT_EQ(folder.ErrorOf("configtx: configtx.yaml, profile: For"),
-              "configtx.yaml:3: Profiles: expected a profile of Four, got 'For' (nearest: Four)");
+              "configtx.yaml:3: Profiles: expected a profile of Four, got 'For' "
+              "(did you mean 'Four'?)");
     EXPECT_EQ(folder.ErrorOf("configtx: configtx.yaml"),
               "s.yaml:1: fabric.profile: expected a profile of the file, got ''");
     EXPECT_EQ(folder.ErrorOf("profile: Four"),

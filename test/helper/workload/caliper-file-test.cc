@@ -410,7 +410,7 @@ TEST(CaliperFile, RefusesATableThatNobodyReads)
     };
     EXPECT_EQ(refusalOf("{ operation: A, readonly: true }"),
               "s.yaml:1: workload.modules.get.js.readonly: expected a known key, got 'readonly' "
-              "(nearest: readOnly)");
+              "(did you mean 'readOnly'?)");
     EXPECT_NE(refusalOf("[[A]]"), "");
     EXPECT_EQ(refusalOf("[{ when: { a: 1 }, operation: A }, B]"), "");
     EXPECT_NE(refusalOf("{ when: yes, operation: A }"), "");
@@ -482,7 +482,7 @@ TEST(InlineRounds, RefuseAnUnknownKeyAndAMissingOperation)
 {
     EXPECT_EQ(InlineRefusalOf("- { label: a, operation: B, txNumbers: 1 }"),
               "s.yaml:1: workload.rounds[].txNumbers: expected a known key, got 'txNumbers' "
-              "(nearest: txNumber)");
+              "(did you mean 'txNumber'?)");
     EXPECT_EQ(
         InlineRefusalOf("- { label: a, txNumber: 1, rateControl: { type: fixed-rate } }"),
         "s.yaml:1: workload.rounds[].operation: expected an operation of the chaincode, got ''");
@@ -496,10 +496,10 @@ TEST(InlineRounds, RefuseWhatTheirControllerDoesNotRead)
     };
     EXPECT_EQ(refusalOf("    type: fixed-load\n    opts: { transactonLoad: 100 }\n"),
               "s.yaml:6: workload.rounds[].rateControl.opts.transactonLoad: expected a known key, "
-              "got 'transactonLoad' (nearest: transactionLoad)");
+              "got 'transactonLoad' (did you mean 'transactionLoad'?)");
     EXPECT_EQ(refusalOf("    type: fixed-load\n    options: {}\n"),
               "s.yaml:6: workload.rounds[].rateControl.options: expected a known key, got "
-              "'options' (nearest: opts)");
+              "'options' (known here: type, opts)");
     EXPECT_EQ(refusalOf("    type: zero-rate\n    opts: { tps: 1 }\n"),
               "s.yaml:6: workload.rounds[].rateControl.opts.tps: expected a known key, got 'tps' "
               "(there is none)");

@@ -1,0 +1,58 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "ns3/near-names.h"
+#include "ns3/unknown-key.h"
+
+#include <string>
+#include <vector>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+std::string
+ExplainAbsentKey(const std::string& section, const std::string& word)
+{
+    struct Absent
+    {
+        std::vector<std::string> sections;
+        std::vector<std::string> words; //!< as SimplifyName has them
+        const char* hint;
+    };
+
+    static const std::vector<std::string> links{"network.link", "network.links[]", "network.trunk"};
+    static const std::vector<Absent> all{
+        {{"", "fabric"},
+         {"consensus", "consensustype", "orderertype", "bft", "smartbft"},
+         "only Raft is simulated"},
+        {{"", "fabric"},
+         {"statedatabase", "statedb", "database", "couchdb"},
+         "only LevelDB is simulated"},
+        {{"", "fabric"}, {"privatedata", "collections"}, "private data is not simulated"},
+        {{"", "traffic"},
+         {"sensors", "sensor"},
+         "sensors are traffic.publishers, or devices if they run a program of your own"},
+        {links, {"latency"}, "did you mean 'delay'?"},
+        {links, {"bandwidth", "datarate", "speed"}, "did you mean 'rate'?"},
+        {{"traffic.publishers[]", "platform.applications[]"},
+         {"period", "every"},
+         "did you mean 'interval'?"},
+        {{"faults[]"}, {"duration", "for", "end"}, "a fault lasts from 'at' to 'until'"},
+    };
+    for (const auto& absent : all)
+    {
+        if (IsAmong(section, absent.sections) && IsAmong(SimplifyName(word), absent.words))
+        {
+            return absent.hint;
+        }
+    }
+    return "";
+}
+
+} // namespace iotledger
+} // namespace ns3

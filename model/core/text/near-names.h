@@ -1,0 +1,95 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#ifndef NEAR_NAMES_H
+#define NEAR_NAMES_H
+
+#include "ns3/name-list.h"
+#include "ns3/scenario-error.h"
+
+#include <algorithm>
+#include <cctype>
+#include <string>
+#include <vector>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+/// @return a name in lower case, without hyphens and underscores.
+inline std::string
+SimplifyName(const std::string& name)
+{
+    std::string simple;
+    for (const unsigned char letter : name)
+    {
+        if (letter != '-' && letter != '_')
+        {
+            simple += static_cast<char>(std::tolower(letter));
+        }
+    }
+    return simple;
+}
+
+/// @return the one of @p names of which @p name is a misspelling; empty if there is none. Two
+/// letters may be swapped, or one of every four may be wrong.
+inline std::string
+FindMisspeltName(const std::string& name, const std::vector<std::string>& names)
+{
+    constexpr std::size_t LONGEST = 100; // comparing takes the square of it
+    std::vector<std::string> simple(names.size());
+    std::transform(names.begin(), names.end(), simple.begin(), SimplifyName);
+    const auto own = SimplifyName(name.substr(0, LONGEST));
+    auto [nearest, edits] = FindNearestName(own, simple);
+    for (std::size_t i = 1; edits > 1 && i < own.size(); ++i)
+    {
+        auto swapped = own;
+        std::swap(swapped[i - 1], swapped[i]);
+        if (IsAmong(swapped, simple))
+        {
+            nearest = swapped;
+            edits = 1;
+        }
+    }
+    if (edits > std::max<std::size_t>(own.size() / 4, own.size() > 1 ? 1 : 0))
+    {
+        return "";
+    }
+    return names[std::find(simple.begin(), simple.end(), nearest) - simple.begin()];
+}
+
+/// @return the hint of an error for an unknown name: the known one that it misspells, or the only
+/// one that it contains or is part of. Otherwise, the hint lists all of @p names.
+inline std::string
+SuggestName(const std::string& name, const std::vector<std::string>& names)
+{
+    constexpr std::size_t SHORTEST_WORD = 4; // shorter ones are in other words by chance
+    auto meant = FindMisspeltName(name, names);
+    std::vector<std::string> alike;
+    for (const auto& known : names)
+    {
+        const auto own = SimplifyName(name);
+        const auto other = SimplifyName(known);
+        if (std::min(own.size(), other.size()) >= SHORTEST_WORD &&
+            (own.find(other) != std::string::npos || other.find(own) != std::string::npos))
+        {
+            alike.push_back(known);
+        }
+    }
+    if (meant.empty() && alike.size() == 1)
+    {
+        meant = alike.front();
+    }
+    return !meant.empty()  ? "did you mean '" + meant + "'?"
+           : names.empty() ? ""
+                           : "known here: " + ListNames(names);
+}
+
+} // namespace iotledger
+} // namespace ns3
+
+#endif // NEAR_NAMES_H
