@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 
 # What `cmake --install` puts where: the program, both libraries, the headers with a CMake package and a
-# pkg-config file, the Python package, profiles and scenarios. All of it may be moved together.
+# pkg-config file, the Python package, profiles, scenarios and their schema. All of it may be moved together.
 include(GNUInstallDirs)
 include(CMakePackageConfigHelpers)
 set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON) # tests and examples are not installed
@@ -70,7 +70,7 @@ iot_ledger_find_way(iot_ledger_way_to_python "${CMAKE_INSTALL_BINDIR}" "${IOT_LE
 configure_file(cmake/iot-ledger.in iot-ledger @ONLY)
 install(PROGRAMS "${CMAKE_BINARY_DIR}/iot-ledger" DESTINATION "${CMAKE_INSTALL_BINDIR}")
 
-install(DIRECTORY profiles scenarios DESTINATION "${iot_ledger_data_folder}")
+install(DIRECTORY profiles scenarios schema DESTINATION "${iot_ledger_data_folder}")
 install(FILES LICENSE LICENSE-OpenSSL-exception CITATION.cff DESTINATION "${CMAKE_INSTALL_DOCDIR}")
 
 # What `cpack` packs: all of the above, built by the targets runtime and iot-ledger-fabric.

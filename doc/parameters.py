@@ -2,7 +2,8 @@
 #
 # SPDX-License-Identifier: GPL-2.0-only
 """Writes doc/parameters.rst, the tables of all keys and faults; doc/tables.rst, those of all columns and events; and
-analysis/iotledger/_base/described.py. All come from what the sections of scenarios say of themselves.
+analysis/iotledger/_base/described.py; and the JSON Schema of scenarios. All come from what the sections of scenarios
+say of themselves. It also writes the estimated run times that the command `list` shows.
 
 Run after `./iot-ledger build`: PYTHONPATH=analysis /usr/bin/python3 doc/parameters.py
 """
@@ -14,6 +15,8 @@ from typing import Any, Iterable, Sequence
 
 import iotledger as il
 from iotledger import _core
+from iotledger._base.places import SCHEMA
+from iotledger._writing import json_schema, shipped
 
 TABLE = Path(__file__).with_name("parameters.rst")
 RESULTS = Path(__file__).with_name("tables.rst")
@@ -164,7 +167,16 @@ def module() -> str:
         text += f"\n{name} = (  # {meaning}\n{textwrap.indent(items, '    ')}\n)\n"
     tables = {own["name"]: {key: own[key] for key in ("row", "join", "columns")}
               for own in sorted(_core.table_columns(), key=lambda own: own["name"])}
+    types: dict[str, dict[str, Any]] = {}
+    for row in _core.faults():
+        needs = "" if row["section"] in ("network", "results") else f"section {row['section']}"
+        same = types.setdefault(row["type"], {})
+        if needs in same:  # a variant
+            row["help"] = f"{same[needs]['help']} Or: {row['help']}"
+            row["fields"] = dict.fromkeys([*same[needs]["fields"].split(), *row["fields"]])
+        same[needs] = {"node": row["node"], "fields": " ".join(row["fields"]), "help": row["help"]}
     for name, meaning, value in (
+            ("FAULT_TYPES", "What each type of fault does, by the section that it needs.", types),
             ("TABLES", "What a row is, how partitions join the table, and each column's type, unit and meaning.", tables),
             ("EVENTS", "What each event of events.csv means, and the columns after `detail` that it fills.", events())):
         text += f"\n# {meaning}\n{literal(value, lead=f'{name}: dict[str, dict[str, Any]] = ')}\n"
@@ -175,3 +187,5 @@ if __name__ == "__main__":
     TABLE.write_text(table(), encoding="utf-8")
     RESULTS.write_text(results(), encoding="utf-8")
     MODULE.write_text(module(), encoding="utf-8")
+    SCHEMA.write_text(json_schema.text_of(il.schema()), encoding="utf-8")
+    shipped.ESTIMATES.write_text(shipped.estimates_text(_core.Scenario.load), encoding="utf-8")

@@ -22,7 +22,7 @@ from typing import Any, Callable, Dict, List, Optional, Set, Tuple
 VAGUE = {"def take(self) -> list": "def take(self) -> List[Tuple[int, int, bytes]]",
          "-> dict": "-> Dict[str, Any]", "-> list": "-> List[Dict[str, Any]]", ": function": ": Callable[..., Any]",
          "*args, **kwargs": "*args: Any, **kwargs: Any", "Scenario = ...": "Optional[Scenario] = ...",
-         ": tuple)": ": Tuple[Any, ...])"}
+         ": tuple)": ": Tuple[Any, ...])", "-> tuple": "-> Tuple[Any, ...]"}
 
 
 def make() -> str:

@@ -44,9 +44,15 @@ std::vector<std::string>
 FindMisplacedKeys(const std::string& section, const std::string& word, const ScenarioParts* parts)
 {
     constexpr std::size_t MOST = 4; // more are no help
+    const auto top = section.substr(0, section.find_first_of(".["));
+    const auto isFar = [&top](const std::string& key) { // a field of another section's entries
+        const auto entry = key.find_first_of("[*");
+        return entry != std::string::npos && key.substr(0, key.find_first_of(".[")) != top &&
+               !(top.empty() && IsAmong(key.substr(0, entry), ScenarioSchema::GetGroups()));
+    };
     std::vector<std::string> all;
     FindKeysNamed(SimplifyName(word), "", all);
-    const auto top = section.substr(0, section.find_first_of(".["));
+    all.erase(std::remove_if(all.begin(), all.end(), isFar), all.end());
     std::map<std::ptrdiff_t, std::vector<std::string>> byDepth;
     for (const auto& key : all)
     {

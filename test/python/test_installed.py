@@ -8,6 +8,7 @@ import re
 import subprocess
 import tempfile
 from pathlib import Path
+from urllib.parse import unquote
 
 import pytest
 
@@ -41,6 +42,12 @@ def check_program(program, folder, user=()):
     assert "key verification" in run(*user, program, "run", "quickstart", cwd=folder)
     assert "transfer" in run(*user, program, "run", "fabric-quickstart", cwd=folder)
     assert (folder / "results" / "fabric-quickstart" / "report.html").is_file()
+    assert "fabric-orderers" in run(*user, program, "list", cwd=folder)
+    assert "2s" in run(*user, program, "explain", "BatchTimeout", cwd=folder)
+    run(*user, program, "init", "mine", "--from", "fabric-orderers", cwd=folder)
+    assert "orderer1" in run(*user, program, "check", "mine.yaml", cwd=folder)
+    schema = (folder / "mine.yaml").read_text().partition("\n")[0].partition("$schema=file://")[2]
+    assert "fabric.BatchTimeout" in Path(unquote(schema)).read_text()
 
 
 def test_the_built_sources_serve_another_user():

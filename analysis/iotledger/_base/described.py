@@ -41,6 +41,143 @@ CODE_KEYS = (  # keys that may name a plug-in
     "traffic.publishers[].arrivals",
 )
 
+# What each type of fault does, by the section that it needs.
+FAULT_TYPES: dict[str, dict[str, Any]] = {
+    "link-down": {
+        "": {
+            "node": "a node of the scenario",
+            "fields": "until",
+            "help": (
+                "The node's link drops all traffic in both directions. Neither end is notified, so connections "
+                "time out."),
+        },
+    },
+    "crash": {
+        "": {
+            "node": "a node of the scenario",
+            "fields": "until",
+            "help": (
+                "All programs on the node stop immediately, as with SIGKILL, and keep only their state on disk. "
+                "They restart at the time until."),
+        },
+    },
+    "restart": {
+        "": {
+            "node": "a node of the scenario",
+            "fields": "",
+            "help": "The programs of a crashed node restart. If the node is running, its programs crash first.",
+        },
+    },
+    "add-consenter": {
+        "section fabric": {
+            "node": "an orderer or leader",
+            "fields": "",
+            "help": "An administrator adds a previously removed orderer to the consenters of all channels.",
+        },
+    },
+    "compromise": {
+        "section fabric": {
+            "node": "an orderer or leader",
+            "fields": "lie until",
+            "help": "An orderer deceives peers or clients, as selected by the field lie.",
+        },
+        "section keyVerification": {
+            "node": "",
+            "fields": "broker devices target victims forgeAnswers",
+            "help": (
+                "Some devices answer Check (the key matches) to every verification request, even if their copy of"
+                " the key differs. Or: With broker: true, the broker distributes the attacker's key instead of a "
+                "device's key."),
+        },
+    },
+    "expire": {
+        "section fabric": {
+            "node": "a client",
+            "fields": "",
+            "help": "The certificate of a ledger client expires.",
+        },
+    },
+    "forge-endorsement": {
+        "section fabric": {
+            "node": "a client",
+            "fields": "forgery until",
+            "help": "A client tampers with transactions after they have been endorsed.",
+        },
+    },
+    "remove-consenter": {
+        "section fabric": {
+            "node": "an orderer or leader",
+            "fields": "until",
+            "help": (
+                "An administrator removes an orderer from the consenters of all channels, and adds it again at "
+                "the time until."),
+        },
+    },
+    "replay": {
+        "section fabric": {
+            "node": "a client",
+            "fields": "until",
+            "help": "A client submits every valid transaction a second time.",
+        },
+        "section keyVerification": {
+            "node": "",
+            "fields": "until message after",
+            "help": "An attacker records messages and resends them.",
+        },
+    },
+    "revoke": {
+        "section fabric": {
+            "node": "a client",
+            "fields": "",
+            "help": "The certificate of a ledger client is revoked on all its channels.",
+        },
+    },
+    "tamper-key": {
+        "section keyVerification": {
+            "node": "",
+            "fields": "device target topic replacement",
+            "help": "A device's copy of a public key is replaced.",
+        },
+    },
+    "sybil": {
+        "section keyVerification": {
+            "node": "",
+            "fields": "devices answer",
+            "help": "An attacker registers fake devices.",
+        },
+    },
+    "flood": {
+        "section keyVerification": {
+            "node": "",
+            "fields": "until message rate payload",
+            "help": "An attacker sends data or opens connections at a high rate (denial of service).",
+        },
+    },
+    "revoked-certificate": {
+        "section keyVerification": {
+            "node": "",
+            "fields": "",
+            "help": "An attacker connects with a revoked certificate.",
+        },
+    },
+    "replay-token": {
+        "section storage.streaming": {
+            "node": "an application",
+            "fields": "after",
+            "help": (
+                "An application reads the access tokens of other viewers from the ledger, and uses them to play "
+                "their streams."),
+        },
+    },
+    "alter-data": {
+        "section platform": {
+            "node": "an application",
+            "fields": "until",
+            "help": "An attacker alters the off-chain data that an application stores.",
+        },
+    },
+}
+
 # What a row is, how partitions join the table, and each column's type, unit and meaning.
 TABLES: dict[str, dict[str, Any]] = {
     "balance": {
@@ -177,24 +314,24 @@ TABLES: dict[str, dict[str, Any]] = {
             "event": ("text", "", "Name of the event."),
             "detail": (
                 "text", "",
-                "Description for people, whose wording may change. Control characters are replaced by spaces, "
+                "Human-readable description; its wording may change. Control characters are replaced by spaces, "
                 "here and in the fields."),
             "peer": (
                 "text", "",
-                "The other end of a connection. An identifier that a spreadsheet might interpret as a formula "
-                "follows the word client."),
+                "The other end of a connection. An identifier that a spreadsheet might interpret as a formula is "
+                "prefixed with the word client."),
             "channel": (
                 "text", "",
-                "Channel of the ledger. A name that a spreadsheet might interpret as a formula follows the word "
-                "channel."),
+                "Channel of the ledger. A name that a spreadsheet might interpret as a formula is prefixed with "
+                "the word channel."),
             "round": ("text", "", "Label of the round, as in transactions.csv."),
-            "count": ("integer", "", "What the event counts."),
+            "count": ("integer", "", "Count that the event reports."),
             "seconds": ("real", "s", "Duration that the event reports."),
             "code": ("text", "", "Validation code or gRPC status of a transaction."),
             "cause": (
                 "text", "",
-                "Reason or error message. A text that a spreadsheet might interpret as a formula follows the word"
-                " reason."),
+                "Reason or error message. A text that a spreadsheet might interpret as a formula is prefixed with"
+                " the word reason."),
         },
     },
     "guests": {
@@ -259,8 +396,9 @@ TABLES: dict[str, dict[str, Any]] = {
             "queue": ("text", "", "The node with the longest queueing delay at time_s. Empty if nothing waited."),
             "wait_s": (
                 "real", "s",
-                "That delay. For a core, disk or link, it is the work ahead of a new arrival, which may extend "
-                "beyond the end of the run. For an inbox or outbox, it is the age of the oldest message."),
+                "Queueing delay of the node in the column queue. For a core, disk or link, it is the work ahead "
+                "of a new arrival, which may extend beyond the end of the run. For an inbox or outbox, it is the "
+                "age of the oldest message."),
         },
     },
     "messages": {
@@ -438,8 +576,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "energy_j": ("real", "J", "Sum of idle_j, busy_j and radio_j. Empty unless the first two are known."),
             "measured_s": (
                 "real", "s",
-                "Duration of the row, excluding time in which the run only waited for a timeout. A row with 0 "
-                "counts in no mean."),
+                "Duration of the row, excluding time in which the run only waited for a timeout. Rows with 0 are "
+                "excluded from means."),
         },
     },
     "streams": {
@@ -469,8 +607,8 @@ TABLES: dict[str, dict[str, Any]] = {
     },
     "telemetry": {
         "row": (
-            "One row per message of the section traffic and subscriber of its topic. The three stages add up to "
-            "the latency, and a stage is empty if the message did not complete it."),
+            "One row per message and subscriber, for the publishers in the section traffic. The three stages add "
+            "up to the latency, and a stage is empty if the message did not complete it."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -526,7 +664,7 @@ TABLES: dict[str, dict[str, Any]] = {
                 "overtake the acknowledgement."),
             "end_s": ("real", "s", "When the transaction ended."),
             "latency_s": ("real", "s", "Time from submit_s to end_s."),
-            "block": ("integer", "", "Number of its block in its channel. Empty if committed_s is."),
+            "block": ("integer", "", "Number of its block in its channel. Empty if committed_s is empty."),
             "code": (
                 "text", "",
                 "VALID or another TxValidationCode for a write, OK for a read, or the gRPC status of the call "
@@ -620,7 +758,7 @@ EVENTS: dict[str, dict[str, Any]] = {
         },
     },
     "connection-restored": {
-        "meaning": "The node has a lost connection again.",
+        "meaning": "The node has re-established a lost connection.",
         "fields": {
             "peer": "The other end, as in connection-lost.",
         },
@@ -721,7 +859,7 @@ EVENTS: dict[str, dict[str, Any]] = {
         },
     },
     "given-up": {
-        "meaning": "The run stopped waiting for what detail names.",
+        "meaning": "The run stopped waiting after a timeout or limit. detail says what it was waiting for.",
         "fields": {},
     },
     "key-mismatch": {
@@ -729,7 +867,7 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {},
     },
     "lag-exceeded": {
-        "meaning": "The simulation fell behind the real clock by more than serve.maxLag.",
+        "meaning": "The simulation fell behind wall-clock time by more than serve.maxLag.",
         "fields": {},
     },
     "leader-elected": {
@@ -945,7 +1083,7 @@ EVENTS: dict[str, dict[str, Any]] = {
         },
     },
     "sybil-accepted": {
-        "meaning": "The broker registered a made-up device.",
+        "meaning": "The broker registered a fake device.",
         "fields": {},
     },
     "sybil-missed": {
@@ -955,7 +1093,7 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {},
     },
     "sybil-refused": {
-        "meaning": "The broker did not admit the attacker or a made-up device.",
+        "meaning": "The broker did not admit the attacker or a fake device.",
         "fields": {},
     },
     "tamper-key": {
@@ -978,12 +1116,12 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "telemetry-heard": {
         "meaning": (
-            "At the end of the run, for each outage: when all affected publishers were heard again. The node is "
-            "the first one that had the outage."),
+            "At the end of the run, for each outage: the recovery time, after which messages of all affected "
+            "publishers arrived again. The node is the first one that had the outage."),
         "fields": {
             "seconds": (
-                "Time from the end of the outage, rounded to milliseconds. Empty if they were never all heard "
-                "again."),
+                "Recovery time from the end of the outage, rounded to milliseconds. Empty if some publishers "
+                "never recovered."),
         },
     },
     "telemetry-lost": {

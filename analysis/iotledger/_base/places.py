@@ -19,6 +19,7 @@ except ImportError:
 DRIVER = DATA / "iot-ledger"  # is there only in the folder of the sources
 PROFILES = DATA / "profiles"
 SCENARIOS = DATA / "scenarios"
+SCHEMA = DATA / "schema" / "scenario.schema.json"
 
 
 def find_scenario(given: Path) -> Path:
@@ -30,3 +31,15 @@ def find_scenario(given: Path) -> Path:
         return given
     name = given.name if given.suffix == ".yaml" else f"{given.name}.yaml"
     return next((path for path in (Path(name), SCENARIOS / name) if os.path.isfile(path)), given)
+
+
+def explain_misspelled(given: Path) -> str:
+    """The error for a scenario that is not there, if one of a similar name is; otherwise nothing."""
+    if os.path.exists(given) or not os.path.isdir(given.parent):
+        return ""
+    import difflib
+
+    names = {path.stem.lower(): path.stem for path in SCENARIOS.glob("*.yaml") if given.name == str(given)}
+    names |= {path.stem.lower(): str(path) for path in given.parent.glob("*.y*ml") if path != given}
+    near = difflib.get_close_matches(re.sub(r"\.ya?ml$", "", given.name.lower()), names, 1, 0.8)
+    return f"expected a file that can be read, got '{given}' (did you mean '{names[near[0]]}'?)" if near else ""

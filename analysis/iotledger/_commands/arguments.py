@@ -25,7 +25,7 @@ Commands: TypeAlias = "argparse._SubParsersAction[Parser]"
 
 def add_scenario(command: argparse.ArgumentParser, has_jobs: bool = True) -> None:
     """The arguments of commands that run a scenario."""
-    command.add_argument("scenario", metavar="SCENARIO.yaml", type=lambda text: places.find_scenario(to_path(text)),
+    command.add_argument("scenario", metavar="SCENARIO.yaml", type=to_scenario,
                          help="a file, or the name of a bundled scenario, such as quickstart")
     command.add_argument("--set", metavar="KEY=VALUE", action="append", default=[], dest="settings",
                          help="override a key of the scenario, such as keyVerification.devices=50 or "
@@ -50,6 +50,14 @@ def to_path(text: str) -> Path:
     if not text:
         raise argparse.ArgumentTypeError("expected a name, got nothing")
     return Path(text)
+
+
+def to_scenario(text: str) -> Path:
+    """The type of a scenario: a file, or the name of a shipped one."""
+    path = places.find_scenario(to_path(text))
+    if error := places.explain_misspelled(path):
+        raise argparse.ArgumentTypeError(error)
+    return path
 
 
 def to_count(text: str) -> int:

@@ -32,8 +32,8 @@ def listen(stage: Stage, source: str, callback: Callable[[Trace], Any], nodes: s
     """Connects a callback to a source. @throws ValueError if no node has it"""
     sources = trace_sources()
     if source not in sources:
-        near = difflib.get_close_matches(source, sources, 1, 0)[0]
-        raise ValueError(f"expected one of iotledger.trace_sources(), got {source!r} (did you mean {near!r}?)")
+        hint = "".join(f" (did you mean {near!r}?)" for near in difflib.get_close_matches(source, sources, 1))
+        raise ValueError(f"expected one of iotledger.trace_sources(), got {source!r}{hint}")
     if not callable(callback) or inspect.iscoroutinefunction(callback):
         raise TypeError(f"{source}: expected a plain function as callback, got {callback!r}")
     fields = sources[source]

@@ -143,7 +143,7 @@ def set_key(core: _core.Scenario, key: str, text: str, source: str) -> str:
         value = _node_of(text if text.strip() else "null")
     except (ValueError, yaml.YAMLError) as error:
         told = error if isinstance(error, ValueError) else f"{key}: expected YAML, got {text!r}"
-        raise _core.ScenarioError(f"{source}: {told}") from None
+        raise _core.ScenarioError(f"{source}: {told}{_suggest_written(tree, key, core)}") from None
     if not targets:
         core.set(key, text, source)  # which words the refusal
         return key
@@ -183,6 +183,15 @@ def _each_named(core: _core.Scenario, key: str) -> list[str]:
         return []
     named = yaml.load(core.to_yaml(), yaml.BaseLoader).get(section, {})
     return [f"{section}.{name}.{field}" for name, own in named.items() if isinstance(own, dict)]
+
+
+def _suggest_written(tree: Any, key: str, core: _core.Scenario) -> str:
+    """A hint for an ambiguous key, if the scenario sets only one of the keys that it may stand for."""
+    with contextlib.suppress(ValueError):
+        found = find(tree, key, core.written)
+        if len(found) == 1 and "[" not in key and (name := spell(found[0], tree)) != key:
+            return f" (did you mean '{name}'?)"
+    return ""
 
 
 def _targets(tree: Any, key: str) -> list[tuple[str | int, ...]]:

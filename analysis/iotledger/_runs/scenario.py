@@ -14,7 +14,7 @@ from typing import Any, Mapping
 import yaml
 
 from .. import _core
-from .._base.places import find_scenario
+from .._base.places import explain_misspelled, find_scenario
 from .._base.points import yaml_text
 from .._parts.script_objects import Objects
 from .._store import relocation
@@ -60,6 +60,8 @@ class Scenario:
         the command line: first in the current folder, then among the bundled scenarios."""
         given = os.fsdecode(path)
         found = find_scenario(Path(given))
+        if error := explain_misspelled(found):
+            raise _core.ScenarioError(f"{given}:1: file: {error}")
         return cls(relocation.load(_core, given if found == Path(given) else str(found)))
 
     @classmethod

@@ -101,7 +101,11 @@ def run(scenario: Path, out: Path, seconds: float, recorded: bool = False) -> En
 
 
 def _find_fault_of_command(folder: Path) -> str:
-    """Runs the scenario of a folder as a user does, with the report."""
+    """Checks and runs the scenario of a folder as a user does, with the report."""
+    checked = subprocess.run([sys.executable, "-m", "iotledger", "check", str(folder / "scenario.yaml")], check=False,
+                             capture_output=True, text=True)
+    if checked.returncode != 0:
+        return f"check refuses a scenario that runs: {checked.stderr}"
     command = [sys.executable, "-m", "iotledger", "run", str(folder / "scenario.yaml"), "--jobs", "1",
                "--out", str(folder / "results")]
     done = subprocess.run(command, check=False, capture_output=True, text=True)

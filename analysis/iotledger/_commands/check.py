@@ -1,0 +1,76 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`check`: reports all errors and warnings of a scenario, and describes what it would simulate."""
+
+from __future__ import annotations
+
+import argparse
+import os
+import sys
+from typing import Any
+
+from .arguments import Commands, add_scenario
+from .common import simulator
+from .errors import BAD_INPUT, DONE, FAILED, one_line, warn
+
+MOST_ROWS = 40  # of the table of nodes
+
+
+def add_parser(commands: Commands) -> None:
+    """Adds the command and its arguments."""
+    command = commands.add_parser(
+        "check", help="report all errors and warnings of a scenario, and what it would simulate",
+        epilog="It simulates nothing, but it imports the scenario's Python plug-ins. "
+               "Exit code: 0 no errors, though there may be warnings; 2 errors.")
+    add_scenario(command)
+    command.set_defaults(command=execute)
+
+
+def execute(options: argparse.Namespace) -> int:
+    """Executes the command. @return the exit code"""
+    simulator()
+    from .._base.text import noun
+    from .._writing import findings
+
+    seed = [] if options.seed is None else [f"seed={options.seed}"]
+    try:
+        found = findings.check(str(options.scenario), [*options.settings, *seed])
+    except ImportError as error:
+        print(f"iot-ledger: {one_line(error)}", file=sys.stderr)
+        return FAILED
+    for line in found.errors:
+        print(line, file=sys.stderr)
+    warn(found.warnings)
+    counts = ", ".join(f"{len(lines) or 'no'} {noun(len(lines), name)}"
+                       for name, lines in (("errors", found.errors), ("warnings", found.warnings)))
+    if found.scenario is None:
+        rest = "" if found.is_complete else " Keys that depend on an error can be checked only after it is fixed."
+        print(f"{counts}.{rest}")
+        return BAD_INPUT
+    print(f"{options.scenario}: {counts}.")
+    _describe(found.scenario, found.points, options.jobs or len(os.sched_getaffinity(0)))
+    return DONE
+
+
+def _describe(scenario: Any, points: Any, jobs: int) -> None:
+    from .._base.text import clipped, noun, print_table
+    from .._writing import overview
+    from .._writing.shipped import Effort
+
+    rows = overview.node_rows(scenario.at_point(points[0].values))
+    shown = [place for place in range(len(overview.HEAD)) if any(row[place] for row in rows)]
+    head = [overview.HEAD[place] for place in shown]
+    print_table("Nodes at the first point of the sweep" if len(points) > 1 else "Nodes", head,
+                ([row[place] for place in shown] for row in rows[:MOST_ROWS]), set(head) - {"count"})
+    if len(rows) > MOST_ROWS:
+        print(f"and {len(rows) - MOST_ROWS} more groups of nodes")
+    for axis in scenario.axes:
+        print(f"sweep: {axis.key}: {clipped(', '.join(axis.values))}")
+    effort = Effort.of(scenario, points)
+    product = (f" ({len(points)} {noun(len(points), 'points')} × {scenario.repetitions} "
+               f"{noun(scenario.repetitions, 'repetitions')})")
+    print(f"runs:  {effort.runs}{product if effort.runs > 1 else ''}")
+    unknown = "; plug-ins may take much longer" if any(point.own_parts for point in points) else ""
+    jobs = min(jobs, effort.runs)
+    print(f"time:  about {effort.duration(jobs)} on {jobs} {noun(jobs, 'cores')} (a rough estimate{unknown})")

@@ -1,0 +1,161 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""What a name means: a key, a section, a fault type, a table, a column or an event."""
+
+from __future__ import annotations
+
+import difflib
+import re
+import shlex
+import textwrap
+from typing import Any, Iterable, Iterator, NamedTuple
+
+from .._base.described import EVENTS, FAULT_TYPES, TABLES
+from .._base.points import yaml_text
+from .._base.text import WIDTH
+from . import keys
+
+MOST_IN_FULL = 4  # of several meanings of a name; more get a line each
+
+
+class Topic(NamedTuple):
+    """Something that can be explained."""
+
+    name: str
+    kind: str
+    meaning: str
+    facts: list[tuple[str, str]]  # such as the default
+    members: list[tuple[str, str]]  # the keys of a section, the columns of a table; each with its meaning
+
+
+def explain(asked: str) -> str:
+    """The text for a name, or for the end of one. Without a name, it lists the sections.
+
+    @throws ValueError if nothing has this name
+    """
+    if not asked:
+        return _in_full(Topic("scenario", "file", "The sections and keys at the top of a scenario.", [], _members("")))
+    topics = list(_topics())
+    words = _words(asked)
+    own = keys.name_of(re.sub(r"\[.*?\]", "", asked).split("."))  # hosts.broker.cores is hosts.*.cores
+    own = own and own.removesuffix(".*")
+    found = [topic for topic in topics if _words(topic.name) == words or topic.name == own]
+    if asked.endswith(".csv"):
+        found = [topic for topic in found if topic.kind == "table"]
+    ending = [topic for topic in topics if _words(topic.name)[-len(words):] == words and topic not in found]
+    if not found and not ending:
+        raise ValueError(f"expected a key, section, fault type, table, column or event, got '{asked}' "
+                         f"({_hint(words, topics)})")
+    if not found and len(ending) <= MOST_IN_FULL:
+        found, ending = ending, []
+    parts = [_in_full(topic) for topic in found]
+    if ending and not asked.endswith(".csv"):
+        title = f"{'Other names' if found else 'Several names'} end in '{asked}'. Explain one by its full name:"
+        parts.append("\n".join([title, *_columns(((own.name, own.meaning) for own in ending), is_short=True)]))
+    return "\n\n".join(parts)
+
+
+def _words(name: str) -> list[str]:
+    plain = re.sub(r"\[.*?\]|\.csv\b|\.\*", "", name.lower())
+    return plain.replace("organisation", "organization").split(".")
+
+
+def _hint(words: list[str], topics: list[Topic]) -> str:
+    """Names that are spelled alike; otherwise those whose meaning has the word."""
+    by_end: dict[str, list[str]] = {}
+    for topic in topics:
+        by_end.setdefault(".".join(_words(topic.name)[-len(words):]), []).append(topic.name)
+    near = [name for end in difflib.get_close_matches(".".join(words), by_end, 1, 0.85) for name in by_end[end]]
+    if near:
+        return "did you mean " + " or ".join(f"'{name}'" for name in list(dict.fromkeys(near))[:MOST_IN_FULL]) + "?"
+    if len(words) > 1 and (fields := keys.fields_of(keys.name_of(words[:-1]) or "?")):
+        return "known here: " + ", ".join(key.rpartition(".")[2] for key in fields)
+    word = re.compile(rf"\b{re.escape(words[-1])}", re.IGNORECASE)
+    named = [own.name for own in topics if words[-1] in own.name.lower() or word.search(own.meaning)]
+    if named and len(words[-1]) > 2:
+        return f"the word occurs in {', '.join(named[:8])}{' and others' * (len(named) > 8)}"
+    return "explain without a name lists the sections"
+
+
+def _topics() -> Iterator[Topic]:
+    for name, own in keys.definitions().items():
+        if not name.endswith(("[]", "*")):
+            yield _key(name, own)
+    for name, variants in FAULT_TYPES.items():
+        for needs, fault in variants.items():
+            fields = ["at", *["node"] * bool(fault["node"]), *fault["fields"].split()]
+            facts = [("needs", needs), ("node", fault["node"])]
+            yield Topic(name, "fault type", fault["help"], facts,
+                        [(field, keys.find(["faults", field])["description"]) for field in fields])
+    for name, table in TABLES.items():
+        yield Topic(f"{name}.csv", "table", table["row"], [],
+                    [(column, meaning) for column, (_, _, meaning) in table["columns"].items()])
+        for column, (kind, unit, meaning) in table["columns"].items():
+            yield Topic(f"{name}.{column}", f"column of {name}.csv", meaning, [("type", kind), ("unit", unit)], [])
+    for name, event in EVENTS.items():
+        yield Topic(name, "event in events.csv", event["meaning"], [], list(event["fields"].items()))
+
+
+def _key(name: str, own: keys.Definition) -> Topic:
+    if "description" not in own:
+        return Topic(name, "section", "", [], _members(name))
+    values = own["x-expected"]
+    if "x-plug-in" in own and "MODULE" not in values:
+        values += f", or MODULE:NAME of your own {own['x-plug-in']}"
+    default = yaml_text(own["default"]) if "default" in own else ""
+    if "Default" in own["description"]:
+        default = default and f"{default}, unless the text above says otherwise"
+    elif not default:
+        default = "not set"
+    facts = [("default", default), ("values", values)]
+    for example in own.get("examples", ()):
+        facts.append(("example", _in_scenario(name, example)))
+        if not re.search(r"[*\[]", name) and name != "include":
+            facts.append(("or", f"--set {shlex.quote(f'{name}={yaml_text(example)}')}"))
+    members = _members(name)
+    if name in ("faults", "faults[].type"):
+        members += [(f"type: {kind}", next(iter(variants.values()))["help"]) for kind, variants in FAULT_TYPES.items()]
+    return Topic(name, "key", own["description"], facts, members)
+
+
+def _members(name: str) -> list[tuple[str, str]]:
+    def meaning(key: str) -> str:
+        inner = ", ".join(own.rpartition(".")[2] for own in keys.fields_of(key))
+        return str(keys.definitions()[key].get("description", f"Section with {inner}"))
+
+    return sorted(((key[len(name):].lstrip("[].").replace("*", "NAME"), meaning(key)) for key in keys.fields_of(name)),
+                  key=lambda member: member[0].lower())
+
+
+def _in_scenario(name: str, value: Any) -> str:
+    """A line of a scenario that gives a key a value."""
+    for step in reversed(name.split(".")):
+        value = {step.removesuffix("[]").replace("*", "NAME"): [value] if step.endswith("[]") else value}
+    return yaml_text(value)[1:-1]
+
+
+def _in_full(topic: Topic) -> str:
+    lines = [f"{topic.name} ({topic.kind})", *_wrapped(topic.meaning, "  ")]
+    lines += _columns((label, text) for label, text in topic.facts if text)
+    if topic.members:
+        lines += ["", *_columns(topic.members, is_short=topic.kind in ("key", "section", "file"))]
+    return "\n".join(lines)
+
+
+def _columns(rows: Iterable[tuple[str, str]], is_short: bool = False) -> list[str]:
+    """Names with their texts beside them. @param is_short whether each has one line, with its first sentence"""
+    rows = list(rows)
+    width = max((len(name) for name, _ in rows), default=0)
+    lines = []
+    for name, text in rows:
+        lead = f"  {name:{width}}  "
+        if is_short:
+            text = textwrap.shorten(re.split(r"(?<=\.) ", text)[0], WIDTH - len(lead), placeholder=" …")
+        lines += _wrapped(text, lead) or [lead.rstrip()]
+    return lines
+
+
+def _wrapped(text: str, lead: str) -> list[str]:
+    return textwrap.wrap(text, WIDTH, initial_indent=lead, subsequent_indent=" " * len(lead), break_on_hyphens=False,
+                         break_long_words=False)

@@ -1,0 +1,90 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""An example value for each key of a scenario."""
+
+from __future__ import annotations
+
+import re
+from typing import Any, Mapping
+
+import yaml
+
+from .._base.points import parse_quantity
+
+Row = Mapping[str, Any]  # of `_core.schema`
+
+RATE_CONTROL = "{ type: fixed-rate, opts: { tps: 50 } }"
+# As YAML, by the end of the key. Other keys have their example in their description, or it follows from their default.
+WRITTEN = {
+    "name": "plant", "include": "base.yaml", "question": "How late do the readings arrive?",
+    "require": "p95 latency < 1s and loss < 0.1%", "sweep": "{ network.link.delay: [5ms, 50ms], repetitions: 3 }",
+    "faults[].type": "crash", "faults[].node": "broker", "faults[].at": "30s", "faults[].until": "60s",
+    "faults[].topic": "T1", "faults[].devices": "30%", "faults[].victims": "[1, 2]",
+    "sites": "[{ name: Berlin, nodes: ['*'] }]", "sites[].name": "Berlin", "delays": "[[0ms, 10ms], [10ms, 0ms]]",
+    "links": "[{ nodes: [device*], profile: wifi }]", "links[].nodes": "[device*]", "sites[].nodes": "[device*]",
+    "link.profile": "nb-iot", "links[].profile": "wifi", "loss": "1%", "duty": "10%",
+    "crypto.profile": "raspberry-pi-4", "hosts": "{ broker: { profile: x86-server, cores: 4 } }",
+    "hosts.*.nodes": "[device1, device2]", "hosts.*.profile": "raspberry-pi-4", "disk": "{ syncLatency: 5ms }",
+    "power": "{ idle: 2W, busy: 5W }", "power.idle": "2W", "power.busy": "5W", "background": "{ memory: 200MB }",
+    "organizations[].name": "Org1", "organizations[].msp": "FarmMSP", "organization": "Org1",
+    "organizations[].policies": "{ Writers: \"OR('Org1MSP.admin')\" }", "fabric.channel": "readings",
+    "fabric.chaincodeName": "assets", "fabric.policy": "AND('Org1MSP.peer', 'Org2MSP.peer')",
+    "fabric.policies": "{ Application: { Readers: ANY Readers } }",
+    "fabric.acls": "{ event/Block: /Channel/Application/Admins }", "fabric.configtx": "configtx.yaml",
+    "fabric.profile": "ChannelUsingRaft", "fabric.ordererProfile": "TwoOrgsOrdererGenesis",
+    "fabric.costs": "costs.yaml", "mqtt.profile": "broker.yaml",
+    "workload.rounds": f"[{{ label: create, operation: CreateAsset, txNumber: 100, rateControl: {RATE_CONTROL} }}]",
+    "rounds[].label": "create", "rounds[].description": "Creates the assets", "rounds[].operation": "CreateAsset",
+    "rounds[].operations": "{ CreateAsset: 1, ReadAsset: 4 }", "rounds[].arguments": "{ assets: 100 }",
+    "txNumber": "100", "txDuration": "30s", "rateControl": RATE_CONTROL, "workload.caliper": "benchmark.yaml",
+    "workload.modules": "{ workloads/create.js: CreateAsset }", "operations.*.function": "ReadAsset",
+    "workload.operations": "{ get: { function: ReadAsset, arguments: [asset1], readOnly: true } }",
+    "operations.*.arguments": "['asset${index}']", "pairs": "[[1, 2], [2, 3]]", "topics[].name": "T1",
+    "keyVerification.topics": "[{ name: A, subscribers: [1, 2] }]", "tokenLifetime": "1h",
+    "topics[].subscribers": "[1, 2]", "subscribersPerTopic": "2", "crypto.rsaBits": "3072", "topicRsaBits": "3072",
+    "traffic.subscribers": "{ count: 2, topics: ['#'] }", "subscribers[].topics": "['plant/#']",
+    "traffic.publishers": "{ count: 40, payload: 1KB, interval: 10s }", "publishers[].topic": "plant/{node}",
+    "times": "times.csv", "cameras": "{ count: 2, bitRate: 2Mbps }", "topics[].topic": "plant/#",
+    "gateways.topics": "{ topic: 'plant/#', service: readings }", "service": "readings", "services": "[readings]",
+    "topics[].operation": "request", "asks": "readings", "platform.providers": "{ count: 3, services: [readings] }",
+    "platform.applications": "{ count: 2, service: readings, interval: 10s }", "handler": "plant:answer",
+    "devices": "{ meter: { program: 'plant:meter', count: 40 } }", "devices.*.program": "plant:meter",
+    "faultSchedule.program": "plant:outages", "mqtt[].node": "guest2", "fabric[].node": "guest2",
+    "mqtt[].broker": "broker1", "fabric[].peer": "peer1.org1", "serve.recording": "recording.bin",
+}
+FIRST = {"time": "1s", "size": "1MB", "rate": "10Mbps", "count": "2", "number": "0.1"}  # where the default is none or 0
+
+
+def example_of(row: Row) -> Any:
+    """A value that the key may have, as YAML reads it; None if no example is known."""
+    key = row["key"]
+    ends = [end for end in WRITTEN if key == end or (key.endswith(f".{end}") and end not in ("name", "devices"))]
+    if ends:
+        return yaml.safe_load(WRITTEN[max(ends, key=len)])
+    if row["choices"]:
+        return yaml.safe_load(next((own for own in row["choices"] if own != row["default"]), row["default"]))
+    if row["type"] == "flag":
+        return row["default"] != "true"
+    if row["type"] in FIRST:
+        return yaml.safe_load(_other_quantity(row))
+    described = re.search(r"such as (\[.*?\](?![,\]]| \})|\{.*\})", row["expected"])
+    return yaml.safe_load(described[1]) if described else None
+
+
+def bounds_of(row: Row) -> tuple[str, str]:
+    """The minimum and maximum of a key as a scenario has them; empty where there is none."""
+    found = re.fullmatch(r"(?:from|at least) (\S+)(?: to (\S+))?", row["range"])
+    return (found[1], found[2] or "") if found else ("", "")
+
+
+def _other_quantity(row: Row) -> str:
+    """Twice the default, if that is within the key's range."""
+    def amount(text: str) -> float:
+        return (parse_quantity(text) or (0.0, ""))[0]
+
+    low, high = bounds_of(row)
+    doubled = re.sub(r"^\d+", lambda number: str(2 * int(number[0])), row["default"])
+    fitting = [own for own in (doubled, FIRST[row["type"]], high, low)
+               if amount(own) > 0 and amount(low) <= amount(own) <= amount(high or own)]
+    return next((own for own in fitting if own != row["default"]), fitting[0])

@@ -1,0 +1,90 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The nodes that a scenario would simulate, with their sites, links, machines and organizations."""
+
+from __future__ import annotations
+
+from typing import Any, Mapping, Sequence
+
+import yaml
+
+from .. import _core
+from .._base.text import noun
+
+Tree = Mapping[str, Any]  # of a resolved scenario, each value as its text
+
+HEAD = ("nodes", "count", "site", "link", "machine", "organization")
+ON_TRUNK = ("broker", "subscriber", "gateway")  # the roles whose parts set NetworkNode::hasTrunk
+MOST_NAMES = 3  # of organizations in a cell
+
+
+def node_rows(scenario: _core.Scenario) -> list[tuple[str, ...]]:
+    """A row for the nodes of a role that have all of HEAD in common. @param scenario without a sweep"""
+    tree = yaml.load(scenario.to_yaml(), getattr(yaml, "CBaseLoader", yaml.BaseLoader))
+    rows: list[tuple[str, ...]] = []
+    for (role, domain, site, host, links), first, last, count in _core.alike_nodes(scenario):
+        is_range = _number(last) - _number(first) == count - 1
+        names = first if count == 1 else f"{first}{', ' if count == 2 else ' to ' if is_range else ', …, '}{last}"
+        organizations = _organizations(tree, role, domain) if scenario.has("fabric") else []
+        rows.append((names, f"{count:,}", site, _link(tree["network"], role, links),
+                     _machine(host, tree["hosts"][host]),
+                     _listed(organizations, _number(first) if count == 1 and role not in _groups(tree) else 0)))
+    return rows
+
+
+def _number(node: str) -> int:
+    return int("".join(filter(str.isdecimal, node.partition(".")[0])) or 0)
+
+
+def _link(network: Tree, role: str, entries: Sequence[int]) -> str:
+    """Entries of network.links apply in their order, as in AccessLinks."""
+    link = dict(network["trunk" if role in ON_TRUNK else "link"])
+    for entry in (network["links"][number] for number in entries):
+        if "rate" in entry:
+            link.pop("downRate", None)
+        link |= entry
+    profile = link.get("profile", "none").rpartition("/")[2]
+    up, down = link["rate"], link.get("downRate", link["rate"])
+    rate = up if up == down else f"{up} up, {down} down"
+    loss = f", {100 * float(link['loss']):g}% loss" if float(link["loss"]) else ""
+    return f"{'' if profile == 'none' else f'{profile}: '}{rate}, {link['delay']}{loss}"
+
+
+def _machine(name: str, host: Tree) -> str:
+    speed = f", speed {host['speed']}" if host["speed"] != "1" else ""
+    shared = f", sharing hosts.{name}" if host["shared"] == "true" else ""
+    return f"{host['profile'].rpartition('/')[2]}, {host['cores']} {noun(host['cores'], 'cores')}{speed}{shared}"
+
+
+def _groups(tree: Tree) -> dict[str, list[Tree]]:
+    """The groups of nodes that may name their organizations, by role."""
+    platform = tree.get("platform", {})
+    listed = {role: platform.get(f"{role}s", []) for role in ("provider", "application")} | tree.get("devices", {})
+    return {role: own if isinstance(own, list) else [own] for role, own in listed.items() if not isinstance(own, str)}
+
+
+def _organizations(tree: Tree, role: str, domain: str) -> list[str]:
+    """Those to which the nodes of a role are assigned in turn; none if they do not use the ledger."""
+    by_domain = {own["name"].lower(): own["name"] for own in tree["fabric"]["organizations"]}
+    every = list(by_domain.values())
+    if role == "peer":
+        return [by_domain[domain]]
+    if role == "orderer":
+        return ["Orderer"]
+    if role == "client":
+        return [by_domain[peer.partition(".")[2]] for peer in tree["workload"].get("gateways", [])] or every
+    if role in _groups(tree):
+        named = [group.get("organizations") or ([group["organization"]] if "organization" in group else every)
+                 for group in _groups(tree)[role] if group.get("ledger") != "false"]
+        return [name for names in named for name in names]
+    verification = tree.get("keyVerification", {}).get("verification", {})
+    uses_ledger = "ledger" in (verification.get("type"), verification.get("underlying"))
+    is_member = role in ("ca", "gateway", "store", "queue", "queue-controller", "reader", "camera")
+    return every if is_member or (role == "device" and uses_ledger) else []
+
+
+def _listed(names: Sequence[str], number: int) -> str:
+    """@param number of a single node that has its turn among the names, from 1; 0: any of them"""
+    distinct = list(dict.fromkeys([names[(number - 1) % len(names)]] if names and number else names))
+    return ", ".join(distinct) if len(distinct) <= MOST_NAMES else f"{distinct[0]}, …, {distinct[-1]}"

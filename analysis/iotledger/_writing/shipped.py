@@ -1,0 +1,70 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The scenarios that come with the program, and how long scenarios take. This needs no simulator."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from typing import Any, Callable, NamedTuple, Sequence
+
+from .._base.places import SCENARIOS
+from .._base.points import Point, expand, yaml_value
+
+ESTIMATES = Path(__file__).with_name("estimates.json")  # doc/parameters.py writes it
+REPORT_SECONDS = 3.0  # CPU time [s] to start the command, merge the tables and write the report
+# CPU time [s] of setting a run up. These are rounded from `cpuSeconds` in the manifests of fabric-attacks,
+# fabric-connections and mtp-tamper.
+LEDGER_SECONDS = 0.5
+LEDGER_NODE_SECONDS = 0.007  # for its identity and its connections
+RSA_KEY_SECONDS = 0.3  # of each device, with crypto.execution: real
+
+
+class Effort(NamedTuple):
+    """What the runs of a scenario are expected to cost, by `points.expected_seconds` and their set-up."""
+
+    runs: int
+    total: float  # CPU time of all runs [s]
+    longest: float  # of one run [s]
+
+    @classmethod
+    def of(cls, scenario: Any, points: Sequence[Point]) -> Effort:
+        """That of a `_core.Scenario` with the points of its sweep."""
+        costs = [point.cost + _set_up_seconds(scenario, point) for point in points]
+        times = scenario.repetitions
+        return cls(len(costs) * times, round(sum(costs) * times, 1), round(max(costs), 1))
+
+    def duration(self, jobs: int) -> str:
+        """How long the command `run` takes with some runs at a time, to one digit: `20 s`, `3 min`."""
+        seconds = REPORT_SECONDS + max(self.total / jobs, self.longest)
+        factor, unit = (3600, "h") if seconds >= 3300 else (60, "min") if seconds >= 55 else (1, "s")
+        return f"{float(f'{seconds / factor:.1g}'):g} {unit}" if seconds > factor else f"1 {unit}"
+
+
+def scenarios() -> list[tuple[str, str, Effort | None]]:
+    """The name, question and effort of each. One that was added to the folder later has no effort."""
+    efforts = json.loads(ESTIMATES.read_text(encoding="utf-8"))
+    return [(path.stem, " ".join(str(yaml_value(path.read_text(encoding="utf-8")).get("question", "")).split()),
+             Effort(*efforts[path.stem]) if path.stem in efforts else None) for path in _paths()]
+
+
+def estimates_text(load: Callable[[str], Any]) -> str:
+    """What the file ESTIMATES should contain. @param load `_core.Scenario.load`"""
+    loaded = ((path.stem, load(str(path))) for path in _paths())
+    lines = (f' "{name}": {json.dumps(Effort.of(own, expand(own)))}' for name, own in loaded)
+    return "{\n" + ",\n".join(lines) + "\n}\n"
+
+
+def _set_up_seconds(scenario: Any, point: Point) -> float:
+    if not scenario.has("fabric") and "execution: real" not in point.yaml:
+        return 0.0
+    own = scenario.at_point(point.values)
+    seconds = LEDGER_SECONDS + len(own.nodes) * LEDGER_NODE_SECONDS if own.has("fabric") else 0.0
+    if own.has("keyVerification") and (own.get("crypto.execution"), own.get("crypto.keyType")) == ("real", "rsa"):
+        seconds += int(own.get("keyVerification.devices")) * RSA_KEY_SECONDS
+    return seconds
+
+
+def _paths() -> list[Path]:
+    return sorted(SCENARIOS.glob("*.yaml"), key=lambda path: path.stem)
