@@ -184,6 +184,7 @@ BindRun(py::module_& module)
     BindTraces(module, run);
     BindServe(module, run);
     BindPartitions(module, run);
+    BindCauses(run);
 }
 
 void

@@ -196,6 +196,7 @@ void BindOwnParts(py::module_& module, py::class_<PythonRun>& run);   //!< see p
 void BindTraces(py::module_& module, py::class_<PythonRun>& run);     //!< see python-traces.cc
 void BindServe(py::module_& module, py::class_<PythonRun>& run);      //!< see python-serve.cc
 void BindPartitions(py::module_& module, py::class_<PythonRun>& run); //!< see python-partition.cc
+void BindCauses(py::class_<PythonRun>& run);                          //!< see python-causes.cc
 
 } // namespace iotledger
 } // namespace ns3

@@ -40,7 +40,8 @@ LAYERS = [
      "model/storage/ipfs": "object store", "model/storage/kafka": "message queue", "model/storage/rtmp": "live streams",
      "model/fabric/identity": "MSPs, signers",
      "model/fabric/ledger": "blocks and state", "model/fabric/raft": "consensus"},
-    {"model/transport/grpc": "gRPC, HTTP/2", "model/transport/flow": "message level"},
+    {"model/transport/grpc": "gRPC, HTTP/2", "model/transport/flow": "message level",
+     "model/trace": "causes of one operation"},
     {"model/transport/tcp": "packet level", "model/transport/tls": "TLS", "model/transport/radio": "radio links"},
     {"model/transport": "message channels", "model/fabric/wire": "messages as bytes",
      "model/crypto/calibration": "measures OpenSSL"},
@@ -51,8 +52,8 @@ LAYERS = [
 READING = (r"helper/(scenario|sections|workload/)|model/core/text/scenario-|.*/configtx-|.*/released-defaults|"
            r"helper/\w+/(.*-(keys|sections?|checks|spec)|policy-texts|host-placement|fabric-cost-profile)\.")
 # The packages of analysis/iotledger. A module imports only from its own and from earlier ones.
-PACKAGES = ["_base", "_store", "_figures", "_subjects", "_results", "_parts", "_runs", "_find", "_compare", "_serve",
-            "_writing", "_bench", "_calibrate", "reproduce", "_commands"]
+PACKAGES = ["_base", "_store", "_figures", "_subjects", "_results", "_parts", "_runs", "_find", "_compare", "_trace",
+            "_serve", "_writing", "_bench", "_calibrate", "reproduce", "_commands"]
 PYTHON = ROOT / "analysis" / "iotledger"
 # In sequence.py, the detail is that of a message.
 PARSING = r'detail("\]\.str)?\.(split|partition|extract|match|startswith)|match\(detail'

@@ -6,6 +6,7 @@
 
 #include "core-scheduler.h"
 
+#include "ns3/cause-observer.h"
 #include "ns3/direct-simulator.h"
 #include "ns3/simulator.h"
 
@@ -67,6 +68,10 @@ CoreScheduler::Add(const Ptr<RunQueue>& queue,
         work.left += queue->GetWakeUpCost(GetNow(), m_busy < m_settings.cores);
         queue->virtualTime =
             std::max(queue->virtualTime, GetLeastVirtualTime() - m_settings.sleeperCredit);
+    }
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->Compute(this, work.left.GetTimeStep(), work.done);
     }
     line.push_back(std::move(work));
     Activate(*queue);

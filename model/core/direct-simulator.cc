@@ -6,9 +6,13 @@
 
 #include "direct-simulator.h"
 
+#include "ns3/cause-observer.h"
 #include "ns3/global-value.h"
 #include "ns3/simulated-clock.h"
 #include "ns3/string.h"
+
+#include <tuple>
+#include <typeinfo>
 
 namespace ns3
 {
@@ -59,9 +63,19 @@ EndEvent(void* target, bool happens)
     }
 }
 
+/// Stands apart, so that DirectSimulator::Add keeps its arguments in registers.
+[[gnu::noinline]] std::pair<void*, DirectSimulator::TaskEnd>
+Observe(void* target, DirectSimulator::TaskEnd end)
+{
+    const char* type = end == EndEvent ? typeid(*static_cast<EventImpl*>(target)).name() : nullptr;
+    CauseObserver::Get()->Schedule(target, end, type);
+    return {target, end};
+}
+
 } // namespace
 
 DirectSimulator* DirectSimulator::g_running = nullptr;
+CauseObserver* CauseObserver::g_active = nullptr;
 
 TypeId
 DirectSimulator::GetTypeId()
@@ -177,6 +191,10 @@ inline void
 DirectSimulator::Add(uint32_t context, int64_t delay, void* target, TaskEnd end)
 {
     NS_ABORT_MSG_IF(delay < 0, "an event cannot be scheduled in the past");
+    if (CauseObserver::Get())
+    {
+        std::tie(target, end) = Observe(target, end);
+    }
     const uint64_t due = static_cast<uint64_t>(m_now) + static_cast<uint64_t>(delay);
     m_events->Add({{due, m_next++, context}, target, end});
 }

@@ -6,6 +6,7 @@
 
 #include "disk.h"
 
+#include "ns3/cause-observer.h"
 #include "ns3/simulator.h"
 #include "ns3/uinteger.h"
 
@@ -117,6 +118,10 @@ Disk::Serve(Time duration, Task done)
 {
     m_freeAt = std::max(m_freeAt, Simulator::Now()) + duration;
     m_reserved += duration;
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->UseDisk(duration.GetTimeStep(), done);
+    }
     Simulator::Schedule(m_freeAt - Simulator::Now(), [done = std::move(done)] {
         if (done)
         {

@@ -8,6 +8,7 @@
 
 #include "ns3/abort.h"
 #include "ns3/assert.h"
+#include "ns3/cause-observer.h"
 #include "ns3/core-scheduler.h"
 #include "ns3/direct-simulator.h"
 #include "ns3/double.h"
@@ -131,6 +132,10 @@ Host::AddRunQueue()
         m_scheduler = Create<CoreScheduler>(
             CoreScheduler::Settings{m_cores, m_isFair, m_slice, m_sleeperCredit});
         m_scheduler->SetBusyCallback([this] { ReportUtilization(); });
+        if (auto* causes = CauseObserver::Get())
+        {
+            causes->AddScheduler(PeekPointer(m_scheduler), this);
+        }
         m_ownQueue = Create<RunQueue>();
         m_scheduler->Add(m_ownQueue);
     }
@@ -171,6 +176,10 @@ Host::Submit(Time duration, Task done)
     }
     Prefetch(GetStrandLoads().data());
     const int64_t coreTime = GetCoreTime(duration).GetTimeStep();
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->Compute(this, coreTime, done);
+    }
     m_submitted += coreTime;
     ++m_unfinished;
     ScheduleTask(TimeStep(Reserve(coreTime)),

@@ -6,6 +6,8 @@
 
 #include "silence-timer.h"
 
+#include "ns3/cause-observer.h"
+
 #include <utility>
 
 namespace ns3
@@ -38,6 +40,10 @@ SilenceTimer::Arm(Time delay)
         const int64_t interval = m_looks.interval.GetTimeStep();
         const int64_t late = (GetNow() + delay - m_looks.first).GetTimeStep() % interval;
         delay += TimeStep(late > 0 ? interval - late : 0);
+    }
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->NameDelay(CauseObserver::Kind::TIMER, "keep-alive or connect timeout");
     }
     m_alarm.Set(delay, [this] { RunOut(); });
 }

@@ -7,6 +7,7 @@
 #include "strand.h"
 
 #include "ns3/abort.h"
+#include "ns3/cause-observer.h"
 #include "ns3/direct-simulator.h"
 #include "ns3/log.h"
 #include "ns3/pointer.h"
@@ -72,6 +73,10 @@ Strand::Submit(Time duration, Executor::Task done)
     if (!std::exchange(m_isBound, true))
     {
         Simulator::ScheduleDestroy(&Strand::DropCallbacks, Ptr<Strand>(this));
+    }
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->ComputeInTurn(done);
     }
     if (m_state == State::IDLE)
     {

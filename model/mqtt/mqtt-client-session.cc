@@ -7,6 +7,7 @@
 #include "mqtt-client-session.h"
 
 #include "ns3/assert.h"
+#include "ns3/cause-observer.h"
 #include "ns3/mqtt-codec.h"
 #include "ns3/mqtt-string.h"
 
@@ -49,6 +50,10 @@ MqttClientSession::Publish(MqttPublish publish, Done sent, Answered answered)
     NS_ASSERT_MSG(publish.qos <= 2, "QoS " << +publish.qos);
     auto& line = publish.qos > 0 ? m_open.Edit().messages : m_others;
     line.push_back({std::move(publish), std::move(sent), std::move(answered), m_places++});
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->Hold({&line.back()});
+    }
 }
 
 void
@@ -186,6 +191,13 @@ MqttClientSession::Next()
     if (outgoing)
     {
         outgoing->copy = copy;
+        if (auto* causes = CauseObserver::Get(); causes && publish)
+        {
+            causes->Resume({&waiting},
+                           CauseObserver::Kind::QUEUE,
+                           "wait for a connection or the in-flight window");
+            causes->Hold({this, publish->packetId});
+        }
         line.pop_front();
     }
     return outgoing;
@@ -475,6 +487,12 @@ MqttClientSession::NextAgain()
     }
     Sent& sent = found->second;
     sent.isOut = true;
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->Resume({this, id},
+                       CauseObserver::Kind::RETRANSMISSION,
+                       "unacknowledged until reconnected");
+    }
     ++m_inFlight;
     if (sent.stage == Stage::RELEASED)
     {

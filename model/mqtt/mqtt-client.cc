@@ -8,6 +8,7 @@
 
 #include "ns3/abort.h"
 #include "ns3/boolean.h"
+#include "ns3/cause-observer.h"
 #include "ns3/mqtt-codec.h"
 #include "ns3/mqtt-framing.h"
 #include "ns3/mqtt-string.h"
@@ -216,6 +217,10 @@ MqttClient::Publish(MqttPublish publish,
                     std::function<void()> sent,
                     AcknowledgedCallback acknowledged)
 {
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->Begin(GetNode()->GetId(), publish.topic);
+    }
     publish.copy = m_observer ? m_observer->HandlePublished(publish, IsConnected()) : nullptr;
     if (m_state >= State::LEAVING)
     {
@@ -866,6 +871,10 @@ MqttClient::DiscardUnreleased()
 void
 MqttClient::Deliver(const MqttPublish& publish, uint32_t bytes, Time arrived)
 {
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->End(GetNode()->GetId(), publish.topic);
+    }
     MqttCopy::Report(publish.copy, MqttCopy::Step::RECEIVED);
     m_receivedTrace(publish, bytes, arrived);
     if (m_publishCallback)
@@ -895,7 +904,16 @@ MqttClient::HandleAnswer(const MqttPacket& answer)
         m_link.SendPaid(next);
     }
     const auto done = m_session.Acknowledge(answer);
-    SendWaiting();
+    if (auto* causes = CauseObserver::Get())
+    {
+        const uint32_t cause = causes->GetCause();
+        SendWaiting(); // goes on with other messages
+        causes->SetCause(cause);
+    }
+    else
+    {
+        SendWaiting();
+    }
     if (done)
     {
         done();
@@ -973,6 +991,10 @@ MqttClient::End(MessageChannel::CloseReason reason, bool mayReturn)
         const Time jitter = m_reconnectJitter.IsZero()
                                 ? Time()
                                 : Seconds(GetJitter().GetValue(0, m_reconnectJitter.GetSeconds()));
+        if (auto* causes = CauseObserver::Get())
+        {
+            causes->NameDelay(CauseObserver::Kind::TIMER, "reconnect delay");
+        }
         m_reconnection.Set(m_nextDelay + jitter, [this] { Connect(); });
         m_nextDelay = std::min(drawsDelays ? m_extras->nextDelay(m_nextDelay) : 2 * m_nextDelay,
                                std::max(m_nextDelay, m_maximumReconnectDelay));

@@ -6,6 +6,7 @@
 
 #include "mqtt-delivery-queue.h"
 
+#include "ns3/cause-observer.h"
 #include "ns3/direct-simulator.h"
 #include "ns3/mqtt-codec.h"
 #include "ns3/mqtt-connection.h"
@@ -79,6 +80,10 @@ MqttDeliveryQueue::Add(MqttMessagePtr message,
 {
     if (!recipients.empty() || done)
     {
+        if (auto* causes = CauseObserver::Get())
+        {
+            causes->Hold({&*message});
+        }
         m_fanOuts.emplace_back(std::move(message), std::move(recipients), std::move(done));
     }
 }
@@ -154,11 +159,27 @@ MqttDeliveryQueue::Advance()
             if (Prepare(*fanOut, fanOut->recipients[fanOut->next++]))
             {
                 m_current = fanOut;
+                if (auto* causes = CauseObserver::Get())
+                {
+                    const bool isAgain = fanOut->publish.dup;
+                    causes->Resume({&*fanOut->message},
+                                   isAgain ? CauseObserver::Kind::RETRANSMISSION
+                                           : CauseObserver::Kind::QUEUE,
+                                   isAgain              ? "unacknowledged until reconnected"
+                                   : m_numbered.empty() ? "wait behind other deliveries"
+                                                        : "wait in the subscriber's session");
+                }
                 return true;
             }
             continue;
         }
         const DoneCallback done = std::move(fanOut->done);
+        if (auto* causes = CauseObserver::Get(); causes && done)
+        {
+            causes->Resume({&*fanOut->message},
+                           CauseObserver::Kind::QUEUE,
+                           "wait until the broker has delivered it");
+        }
         (m_numbered.empty() ? m_fanOuts : m_numbered).pop_front();
         if (done)
         {

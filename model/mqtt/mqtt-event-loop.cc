@@ -6,6 +6,7 @@
 
 #include "mqtt-event-loop.h"
 
+#include "ns3/cause-observer.h"
 #include "ns3/simulator.h"
 
 #include <utility>
@@ -36,6 +37,10 @@ MqttEventLoop::Receive(Inbound inbound)
     if (slot >= m_waiting.size())
     {
         m_waiting.resize(slot + 1);
+    }
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->Enqueue({this, slot, inbound.arrived.GetTimeStep()});
     }
     auto& line = m_waiting[slot]++ == 0 ? m_inbox : m_behind[slot];
     line.push_back(std::move(inbound));
@@ -98,6 +103,12 @@ MqttEventLoop::StartRead()
     if (m_inbox.empty())
     {
         return false;
+    }
+    if (auto* causes = CauseObserver::Get())
+    {
+        const Inbound& next = m_inbox.front();
+        causes->Dequeue({this, next.from.slot, next.arrived.GetTimeStep()},
+                        "wait to be read by the broker");
     }
     Run(Task::READ, m_handlers.readCost(m_inbox.front()));
     return true;

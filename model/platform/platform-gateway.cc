@@ -6,6 +6,7 @@
 
 #include "platform-gateway.h"
 
+#include "ns3/cause-observer.h"
 #include "ns3/pem-encoding.h"
 #include "ns3/simulator.h"
 #include "ns3/uinteger.h"
@@ -231,6 +232,10 @@ void
 PlatformGateway::Do(Task task)
 {
     m_tasks.push_back(std::move(task));
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->Hold({&m_tasks.back()});
+    }
     Proceed();
 }
 
@@ -247,6 +252,12 @@ PlatformGateway::Proceed()
     };
     while (m_isOpen && !m_tasks.empty() && isNext())
     {
+        if (auto* causes = CauseObserver::Get())
+        {
+            causes->Resume({&m_tasks.front()},
+                           CauseObserver::Kind::QUEUE,
+                           "wait for the gateway's earlier calls");
+        }
         const auto task = std::move(m_tasks.front());
         m_tasks.pop_front();
         m_calls += task.calls;
@@ -275,6 +286,10 @@ PlatformGateway::Add(std::shared_ptr<Batch> batch,
     }
     batch->method = method;
     batch->arguments.insert(batch->arguments.end(), arguments.begin(), arguments.end());
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->Hold({batch.get(), batch->waiting.size()});
+    }
     batch->waiting.push_back(std::move(waiting));
     if (batch->waiting.size() >= m_batchSize)
     {
@@ -294,6 +309,15 @@ void
 PlatformGateway::Send(std::shared_ptr<Batch> batch)
 {
     batch->timeout.Cancel();
+    if (auto* causes = CauseObserver::Get())
+    {
+        std::vector<CauseObserver::Key> keys;
+        for (std::size_t i = 0; i < batch->waiting.size(); ++i)
+        {
+            keys.push_back({batch.get(), i});
+        }
+        causes->Gather(keys, CauseObserver::Kind::QUEUE, "wait for the gateway's batch");
+    }
     auto arguments = std::move(batch->arguments);
     auto waiting = std::move(batch->waiting);
     batch->arguments.clear();

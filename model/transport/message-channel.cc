@@ -6,6 +6,7 @@
 
 #include "message-channel.h"
 
+#include "ns3/cause-observer.h"
 #include "ns3/message-assembler.h"
 
 #include <utility>
@@ -115,6 +116,10 @@ MessageChannel::HandOver(MessageAssembler& assembler, const std::function<bool()
 {
     while (const auto message = assembler.Next())
     {
+        if (auto* causes = CauseObserver::Get())
+        {
+            causes->ReadBytes(this, message->GetSize());
+        }
         if (m_received)
         {
             m_received(*message);

@@ -6,6 +6,7 @@
 
 #include "fabric-transaction.h"
 
+#include "ns3/cause-observer.h"
 #include "ns3/fabric-message.h"
 #include "ns3/fabric-proposal.h"
 #include "ns3/fabric-signer.h"
@@ -32,6 +33,10 @@ FabricTransaction::FabricTransaction(FabricClient& client,
     m_result.channel = m_request.channel;
     m_result.isReadOnly = m_request.isReadOnly;
     m_result.submitted = Simulator::Now();
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->Begin(client.m_environment.node->GetId(), "transaction", this);
+    }
 }
 
 FabricTransaction::~FabricTransaction() = default;
@@ -145,6 +150,10 @@ FabricTransaction::End()
 {
     Leave();
     m_result.ended = Simulator::Now();
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->End(m_client->m_environment.node->GetId(), "transaction", this);
+    }
     const auto done = std::exchange(m_done, nullptr);
     auto* client = std::exchange(m_client, nullptr);
     client->End(m_number);

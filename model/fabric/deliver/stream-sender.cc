@@ -6,6 +6,7 @@
 
 #include "stream-sender.h"
 
+#include "ns3/cause-observer.h"
 #include "ns3/simulator.h"
 
 #include <utility>
@@ -40,6 +41,10 @@ void
 StreamSender::Send(const SharedBytes& message, Sent sent)
 {
     m_waiting.push_back({message, std::move(sent)});
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->Hold({&m_waiting.back()});
+    }
     if (m_retry.IsExpired())
     {
         Pump();
@@ -58,6 +63,12 @@ StreamSender::Pump()
     const auto isAlive = m_life.Watch();
     while (!m_waiting.empty() && !m_stream->HasEnded() && IsWilling())
     {
+        if (auto* causes = CauseObserver::Get())
+        {
+            causes->Resume({&m_waiting.front()},
+                           CauseObserver::Kind::QUEUE,
+                           "gRPC send queue and flow control");
+        }
         const auto next = std::move(m_waiting.front());
         m_waiting.pop_front();
         m_stream->Send(next.message);

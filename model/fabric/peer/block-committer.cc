@@ -11,6 +11,7 @@
 #include "peer-channel.h"
 #include "peer-runtime.h"
 
+#include "ns3/cause-observer.h"
 #include "ns3/fabric-message.h"
 
 #include <utility>
@@ -51,6 +52,14 @@ BlockCommitter::Validate(SharedBytes bytes)
         Refuse();
         return;
     }
+    if (auto* causes = CauseObserver::Get())
+    {
+        const uint64_t number = m_block->header().number();
+        causes->Resume({&m_channel, number},
+                       CauseObserver::Kind::QUEUE,
+                       "wait behind earlier blocks");
+        causes->NameSubject("validation of block " + std::to_string(number));
+    }
     m_bytes = bytes.GetSize();
     m_transactions = m_block->data().data_size();
     m_validator.Validate(*m_block, [this](const std::vector<uint8_t>& codes) { Append(codes); });
@@ -77,6 +86,10 @@ void
 BlockCommitter::Append(const std::vector<uint8_t>& codes)
 {
     m_codes = codes;
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->NameSubject("commit of block " + std::to_string(m_block->header().number()));
+    }
     m_runtime.traces.blockValidated(m_channel.GetName(), m_block->header().number());
     const auto& costs = m_runtime.costs;
     m_runtime.Run(PerTransaction(costs.appendBlock,

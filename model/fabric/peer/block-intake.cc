@@ -10,6 +10,7 @@
 #include "peer-channel.h"
 #include "peer-runtime.h"
 
+#include "ns3/cause-observer.h"
 #include "ns3/fabric-message.h"
 
 #include <utility>
@@ -108,6 +109,14 @@ BlockIntake::Verify(uint64_t claimed,
         }
         if (m_channel.buffer.Add(number, block))
         {
+            if (auto* causes = CauseObserver::Get())
+            {
+                const auto& channel = m_channel.GetName();
+                causes->Rejoin(CauseObserver::Key::Of(channel, number, CauseObserver::BLOCK_CUT),
+                               CauseObserver::Key::Of(channel, number, CauseObserver::BLOCK_AGREED),
+                               "wait for the block's delivery");
+                causes->Hold({&m_channel, number});
+            }
             m_runtime.traces.blockReceived(m_channel.GetName(),
                                            number,
                                            block.GetSize(),

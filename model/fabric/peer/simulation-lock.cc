@@ -7,6 +7,7 @@
 #include "simulation-lock.h"
 
 #include "ns3/assert.h"
+#include "ns3/cause-observer.h"
 
 #include <utility>
 
@@ -20,6 +21,10 @@ SimulationLock::LockForReading(Granted granted)
 {
     if (m_isOwned || !m_waitingWriters.empty())
     {
+        if (auto* causes = CauseObserver::Get())
+        {
+            causes->Defer("wait for the state lock, held by a commit", granted);
+        }
         m_waitingReaders.push_back(std::move(granted));
         return;
     }
@@ -38,6 +43,10 @@ SimulationLock::UnlockForReading()
 void
 SimulationLock::LockForWriting(Granted granted)
 {
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->Defer("wait for the state lock, held by simulations", granted);
+    }
     m_waitingWriters.push_back(std::move(granted));
     Grant();
 }

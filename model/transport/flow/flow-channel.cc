@@ -6,6 +6,7 @@
 
 #include "flow-channel.h"
 
+#include "ns3/cause-observer.h"
 #include "ns3/inet-socket-address.h"
 #include "ns3/linux-tcp-socket.h"
 #include "ns3/prefetch.h"
@@ -130,6 +131,10 @@ FlowChannel::Send(const SharedBytes& message)
     Prefetch(m_flights.data());
     Prefetch(m_other);
     m_settings->network->PrefetchLinks(m_route);
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->Write(this, message.GetSize());
+    }
     m_waiting.push_back(message);
     m_waitingBytes += message.GetSize();
     m_hasBacklog = m_hasBacklog || GetBacklog() > 0;
@@ -228,9 +233,17 @@ FlowChannel::Stall()
     if (!m_isStalled && !m_settings->network->Carries(m_route.from, m_route.to))
     {
         m_isStalled = true;
+        if (auto* causes = CauseObserver::Get())
+        {
+            causes->SendSegment(this, 0, true);
+        }
         SendInVain();
         // The first attempt is a probe, after which the time-out does not double (RFC 8985, 7.3).
         const Steps timeout = GetTimeout();
+        if (auto* causes = CauseObserver::Get())
+        {
+            causes->NameDelay(CauseObserver::Kind::RETRANSMISSION, "TCP retransmission");
+        }
         Simulator::Schedule(TimeStep(timeout),
                             &FlowChannel::Retransmit,
                             Ptr<FlowChannel>(this),
@@ -267,6 +280,10 @@ FlowChannel::Retransmit(uint32_t attempt, Steps wait)
     else if (m_settings->network->Carries(m_route.from, m_route.to))
     {
         m_isStalled = false;
+        if (auto* causes = CauseObserver::Get())
+        {
+            causes->SendSegment(this, 0, false);
+        }
         TakeAcknowledged(DirectSimulator::GetSteps());
         ShrinkWindow();
         m_window = 1; // RFC 5681, section 3.1: the loss window
@@ -275,6 +292,10 @@ FlowChannel::Retransmit(uint32_t attempt, Steps wait)
     else
     {
         SendInVain();
+        if (auto* causes = CauseObserver::Get())
+        {
+            causes->NameDelay(CauseObserver::Kind::RETRANSMISSION, "TCP retransmission");
+        }
         Simulator::Schedule(TimeStep(wait),
                             &FlowChannel::Retransmit,
                             Ptr<FlowChannel>(this),
@@ -562,6 +583,16 @@ FlowChannel::Transmit(uint32_t bytes, Messages messages, uint64_t sentOfFirst, b
     m_flyingBytes += bytes;
     AwaitAcknowledgements(next);
     m_lastSent = now;
+    if (auto* causes = CauseObserver::Get())
+    {
+        const bool hasGap = m_other && m_other->m_gap && !m_other->m_gap->parts.empty();
+        causes->Transmit(this,
+                         m_other,
+                         m_route.to,
+                         messages.size(),
+                         uint64_t{bytes} + uint64_t{segments} * HEADERS,
+                         isLost || hasGap);
+    }
     if (!m_other)
     {
         if (m_isForgotten) // RFC 9293, section 3.5.2
@@ -868,6 +899,10 @@ FlowChannel::ReadOn(bool evenIfPaused)
 void
 FlowChannel::Take(const SharedBytes& message)
 {
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->ReadMessage(this);
+    }
     if (!m_assembler)
     {
         // The head of the whole would be a copy of a payload that all its receivers share.
@@ -905,6 +940,10 @@ FlowChannel::HandleEnd()
 void
 FlowChannel::Leave()
 {
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->Close(this);
+    }
     m_state = State::ENDED;
     m_push.Cancel();
     m_waiting = {};

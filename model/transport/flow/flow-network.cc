@@ -6,6 +6,7 @@
 
 #include "flow-network.h"
 
+#include "ns3/cause-observer.h"
 #include "ns3/direct-simulator.h"
 #include "ns3/prefetch.h"
 
@@ -212,6 +213,11 @@ FlowNetwork::Send(const Route& route, const Train& train)
                         .GetTimeStep();
             const Time before = TimeStep(duration - link.GetTime(train.last));
             pauses = i == 0 ? radio.GetPause(before).GetTimeStep() : 0;
+        }
+        if (auto* causes = CauseObserver::Get())
+        {
+            causes->Pass({ready - (end - duration), start - ready, end + pauses - last, delay},
+                         i == 0);
         }
         left = i == 0 ? start + duration + pauses : left;
         first += wait + (isOne ? duration : link.GetTime(train.largest)) + delay;

@@ -8,6 +8,7 @@
 
 #include "ns3/abort.h"
 #include "ns3/boolean.h"
+#include "ns3/cause-observer.h"
 #include "ns3/inet-socket-address.h"
 #include "ns3/linux-tcp-socket.h"
 #include "ns3/simulator.h"
@@ -139,6 +140,10 @@ FlowTransport::Ask(Ptr<FlowChannel> client, uint16_t port, uint32_t attempt)
         isLost = passage.lost > 0 || network.Draw(network.GetLoss(to, from));
         if (!isLost)
         {
+            if (auto* causes = CauseObserver::Get())
+            {
+                causes->NameDelay(CauseObserver::Kind::PROPAGATION, "TCP handshake");
+            }
             Simulator::Schedule(passage.last - Simulator::Now(),
                                 &FlowTransport::Answer,
                                 Ptr<FlowTransport>(this),
@@ -148,6 +153,10 @@ FlowTransport::Ask(Ptr<FlowChannel> client, uint16_t port, uint32_t attempt)
                                 Simulator::Now());
             return;
         }
+    }
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->NameDelay(CauseObserver::Kind::RETRANSMISSION, "SYN retransmission");
     }
     Simulator::Schedule(LinuxTcpSocket::GetSynTimeout(attempt),
                         &FlowTransport::Ask,
@@ -172,6 +181,10 @@ FlowTransport::Answer(Ptr<FlowChannel> client, uint16_t port, uint32_t attempt, 
     if (found == m_listeners.end())
     {
         network.Count(to, from, ACKNOWLEDGEMENT);
+        if (auto* causes = CauseObserver::Get())
+        {
+            causes->NameDelay(CauseObserver::Kind::PROPAGATION, "TCP handshake");
+        }
         Simulator::Schedule(network.GetLatency(to, from, ACKNOWLEDGEMENT),
                             [client] { client->End(MessageChannel::CloseReason::REFUSED); });
         return;
@@ -180,6 +193,10 @@ FlowTransport::Answer(Ptr<FlowChannel> client, uint16_t port, uint32_t attempt, 
     if (filter && !filter(InetSocketAddress(FlowNetwork::GetAddress(from), m_nextPort)))
     {
         const Time again = asked + LinuxTcpSocket::GetSynTimeout(attempt);
+        if (auto* causes = CauseObserver::Get())
+        {
+            causes->NameDelay(CauseObserver::Kind::RETRANSMISSION, "SYN retransmission");
+        }
         Simulator::Schedule(std::max(again - Simulator::Now(), Time()),
                             &FlowTransport::Ask,
                             Ptr<FlowTransport>(this),
@@ -203,6 +220,10 @@ FlowTransport::Answer(Ptr<FlowChannel> client, uint16_t port, uint32_t attempt, 
     server->Join(*client);
     server->m_state = FlowChannel::State::CONNECTED;
     client->m_lastArrival = (Simulator::Now() + answered + there).GetTimeStep();
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->NameDelay(CauseObserver::Kind::PROPAGATION, "TCP handshake");
+    }
     // The server's program hears of the connection with the third segment of the handshake.
     Simulator::Schedule(answered + there, [server, own] {
         const auto alive = own.lock();
@@ -215,6 +236,10 @@ FlowTransport::Answer(Ptr<FlowChannel> client, uint16_t port, uint32_t attempt, 
             server->Close();
         }
     });
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->NameDelay(CauseObserver::Kind::PROPAGATION, "TCP handshake");
+    }
     Simulator::Schedule(answered, &FlowChannel::HandleConnected, client);
 }
 

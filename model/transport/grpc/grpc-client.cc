@@ -9,6 +9,7 @@
 #include "grpc-connection.h"
 
 #include "ns3/boolean.h"
+#include "ns3/cause-observer.h"
 #include "ns3/connection-traces.h"
 #include "ns3/double.h"
 #include "ns3/http2-session.h"
@@ -361,6 +362,13 @@ GrpcClient::CheckDeadlines()
     while (!m_deadlines.empty() && m_deadlines.begin()->first.first <= now)
     {
         const auto stream = m_deadlines.begin()->second;
+        if (auto* causes = CauseObserver::Get())
+        {
+            const std::string call = stream->m_method.substr(stream->m_method.rfind('/') + 1);
+            causes->Resume({PeekPointer(stream)},
+                           CauseObserver::Kind::TIMER,
+                           ("deadline of " + call).c_str());
+        }
         if (stream->m_connection != nullptr)
         {
             stream->m_connection->HandleEnded(*stream);

@@ -6,6 +6,7 @@
 
 #include "grpc-connection.h"
 
+#include "ns3/cause-observer.h"
 #include "ns3/direct-simulator.h"
 #include "ns3/simulator.h"
 
@@ -341,6 +342,10 @@ GrpcConnection::AddData(int32_t id, const uint8_t* data, std::size_t size)
     m_isWithinData = true;
     if (const auto stream = Find(id))
     {
+        if (auto* causes = CauseObserver::Get())
+        {
+            causes->Write(&stream->m_reader, size);
+        }
         stream->m_reader.Add(data, size);
     }
 }

@@ -8,6 +8,7 @@
 
 #include "grpc-connection.h"
 
+#include "ns3/cause-observer.h"
 #include "ns3/grpc-client.h"
 
 #include <algorithm>
@@ -49,7 +50,14 @@ GrpcStream::GrpcStream(std::string method, Time timeout)
 {
 }
 
-GrpcStream::~GrpcStream() = default;
+GrpcStream::~GrpcStream()
+{
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->Close(this);
+        causes->Close(&m_reader);
+    }
+}
 
 void
 GrpcStream::Send(const SharedBytes& message)
@@ -57,6 +65,11 @@ GrpcStream::Send(const SharedBytes& message)
     if (m_hasEnded || m_closesSend)
     {
         return;
+    }
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->Write(this, message.GetSize());
+        causes->Hold({this});
     }
     m_outgoing.push_back(message);
     m_backlog += GRPC_MESSAGE_PREFIX + message.GetSize();
@@ -176,6 +189,10 @@ GrpcStream::Finish(const GrpcStatus& status)
         ForgetDeadline();
         return;
     }
+    if (auto* causes = CauseObserver::Get(); causes && status.IsOk())
+    {
+        causes->Rejoin({&m_reader}, {&m_reader}, "wait for the gRPC status");
+    }
     Ptr<GrpcStream> alive(this);
     const auto ended = std::exchange(m_onEnded, nullptr);
     DropCallbacks();
@@ -218,6 +235,17 @@ GrpcStream::Deliver()
         {
             break;
         }
+        auto* const causes = CauseObserver::Get();
+        const uint32_t before = causes ? causes->GetCause() : 0;
+        if (causes)
+        {
+            causes->Unpack(&m_reader,
+                           CauseObserver::Key::Of(message->ToString(), 0, m_id),
+                           GRPC_MESSAGE_PREFIX + message->GetSize(),
+                           m_method.substr(m_method.rfind('/') + 1) +
+                               (m_isDispatched ? " request" : " response"));
+            causes->Hold({&m_reader});
+        }
         // The callback is moved out while it runs: it may end the call, which drops the callbacks.
         if (auto callback = std::exchange(m_onMessage, nullptr))
         {
@@ -226,6 +254,10 @@ GrpcStream::Deliver()
             {
                 m_onMessage = std::move(callback);
             }
+        }
+        if (causes)
+        {
+            causes->SetCause(before);
         }
     }
     m_isDelivering = false;
@@ -260,6 +292,10 @@ GrpcStream::TakeOutgoing(uint8_t* out, std::size_t size)
         size -= part;
         if (m_takenOfFirst == GRPC_MESSAGE_PREFIX + length)
         {
+            if (auto* causes = CauseObserver::Get())
+            {
+                causes->Pack(this, CauseObserver::Key::Of(message.ToString(), 0, m_id));
+            }
             m_outgoing.pop_front();
             m_takenOfFirst = 0;
         }

@@ -6,6 +6,7 @@
 
 #include "linux-tcp-socket.h"
 
+#include "ns3/cause-observer.h"
 #include "ns3/node.h"
 #include "ns3/ns3-compatibility.h"
 #include "ns3/point-to-point-net-device.h"
@@ -160,6 +161,10 @@ LinuxTcpSocket::SendDataPacket(SequenceNumber32 seq, uint32_t maxSize, bool with
         maxSize = m_tcb->m_segmentSize;
     }
     const bool isNew = seq >= m_tcb->m_highTxMark;
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->SendSegment(this, seq.GetValue(), isNew);
+    }
     // A server's socket of ns-3 does not note that its SYN is acknowledged, and so asserts that the
     // first window ends a byte earlier than it does.
     m_highRxAckMark = std::max(m_highRxAckMark.Get(), m_txBuffer->HeadSequence());

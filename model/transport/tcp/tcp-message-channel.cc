@@ -7,6 +7,7 @@
 #include "tcp-message-channel.h"
 
 #include "ns3/boolean.h"
+#include "ns3/cause-observer.h"
 #include "ns3/packet.h"
 #include "ns3/simulator.h"
 #include "ns3/uinteger.h"
@@ -40,6 +41,16 @@ MakePacket(const SharedBytes& bytes)
         packet->AddAtEnd(Create<Packet>(static_cast<uint32_t>(bytes.GetZeroTail())));
     }
     return packet;
+}
+
+void
+Identify(CauseObserver& causes, const TcpMessageChannel* channel, const LinuxTcpSocket& socket)
+{
+    Address local;
+    Address remote;
+    socket.GetSockName(local);
+    socket.GetPeerName(remote);
+    causes.Identify(channel, &socket, local, remote);
 }
 
 } // namespace
@@ -120,6 +131,11 @@ TcpMessageChannel::Send(const SharedBytes& message)
     if (!m_socket || m_closing || message.IsEmpty())
     {
         return;
+    }
+    if (auto* causes = CauseObserver::Get())
+    {
+        Identify(*causes, this, *m_socket);
+        causes->Write(this, message.GetSize());
     }
     if (m_isConnected && m_waiting.empty() && message.GetSize() <= m_socket->GetTxAvailable())
     {
@@ -227,6 +243,10 @@ TcpMessageChannel::Read(bool evenIfPaused)
             break; // there is no more now, or the stream has ended
         }
         m_lastReceived = Simulator::Now();
+        if (auto* causes = CauseObserver::Get())
+        {
+            Identify(*causes, this, *m_socket);
+        }
         m_assembler->Add(bytes.data(), size);
         if (!HandOver(*m_assembler, [this] { return !m_socket; }))
         {
@@ -312,6 +332,10 @@ TcpMessageChannel::WatchRoom()
 void
 TcpMessageChannel::Drop()
 {
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->Close(this);
+    }
     m_socket->SetConnectCallback(MakeNullCallback<void, Ptr<Socket>>(),
                                  MakeNullCallback<void, Ptr<Socket>>());
     m_socket->SetRecvCallback(MakeNullCallback<void, Ptr<Socket>>());

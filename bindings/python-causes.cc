@@ -1,0 +1,103 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "python-run.h"
+
+#include "ns3/cause-recorder.h"
+#include "ns3/critical-path.h"
+
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+// The critical path of one operation. iotledger/_trace/path.py reads it. Times are in nanoseconds.
+namespace
+{
+
+using NodeNames = std::map<uint32_t, std::string>;
+
+/// @return a tuple for each span: begin, end, kind, label, node, bytes, and what it waited behind
+py::list
+ListSpans(const std::vector<PathSpan>& spans, const NodeNames& names)
+{
+    py::list rows;
+    for (const auto& span : spans)
+    {
+        const auto name = names.find(span.step.node);
+        rows.append(py::make_tuple(span.begin,
+                                   span.end,
+                                   static_cast<int>(span.step.kind),
+                                   PythonRun::ToPython(std::string(span.step.label)),
+                                   name == names.end() ? "" : name->second,
+                                   span.step.bytes,
+                                   ListSpans(span.behind, names)));
+    }
+    return rows;
+}
+
+/// Starts @p run, and simulates it to just after the operation. @return its critical path
+py::list
+FollowOperation(PythonRun& run,
+                int64_t begin,
+                int64_t end,
+                const std::string& source,
+                const std::string& target,
+                const std::string& beginName,
+                const std::string& endName)
+{
+    auto& network = run.Use()->GetNetwork();
+    const auto recorder = CauseRecorder::Start(begin, end);
+    run.Start();
+    recorder->WatchLinks();
+    for (const auto* watched : network.resources->GetSources())
+    {
+        if (watched->node)
+        {
+            recorder->AddHost(PeekPointer(watched->host), watched->node->GetId());
+        }
+    }
+    TracedOperation operation{begin,
+                              end,
+                              CauseGraph::NO_NODE,
+                              CauseGraph::NO_NODE,
+                              beginName,
+                              endName};
+    NodeNames names;
+    for (const auto& own : network.nodes)
+    {
+        const uint32_t id = own.node->GetId();
+        names[id] = own.name;
+        operation.source = own.name == source ? id : operation.source;
+        operation.target = own.name == target ? id : operation.target;
+    }
+    constexpr double MARGIN = 1e-6; // [s] more than a double rounds away
+    run.Advance(NanoSeconds(end).GetSeconds() + MARGIN);
+    return ListSpans(FindCriticalPath(recorder->GetGraph(), operation), names);
+}
+
+} // namespace
+
+void
+BindCauses(py::class_<PythonRun>& run)
+{
+    run.def("follow",
+            &FollowOperation,
+            py::arg("begin"),
+            py::arg("end"),
+            py::arg("source"),
+            py::arg("target"),
+            py::arg("begin_name"),
+            py::arg("end_name"));
+}
+
+} // namespace iotledger
+} // namespace ns3
