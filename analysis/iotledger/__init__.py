@@ -34,6 +34,7 @@ __all__ = [
     "Ack", "Comparison", "Crashed", "Future", "Limit", "Load", "Message", "Node", "Participant", "Refused", "Reply",
     "Request", "Result", "RunError", "Scenario", "ScenarioError", "Simulation", "State", "SweepError", "Task", "Trace",
     "Transaction", "Verdict", "Verifier", "World", "compare", "find", "run", "schema", "sweep", "trace_sources",
+    "CriticalPath", "trace",
 ]
 
 if TYPE_CHECKING:
@@ -52,6 +53,7 @@ if TYPE_CHECKING:
     from ._runs.scenario import Scenario
     from ._runs.single import Simulation, run
     from ._runs.sweeps import SweepError, sweep
+    from ._trace.critical_path import CriticalPath, trace
 else:
     # Loaded when first used: a worker process needs none of the frames, a report no simulator.
     _PUBLIC = {name: module for module, names in {
@@ -70,6 +72,7 @@ else:
         "_parts.tasks": "Crashed Future Participant Task",
         "_parts.verifier": "Verifier",
         "_parts.world": "World",
+        "_trace.critical_path": "CriticalPath trace",
     }.items() for name in names.split()}
 
     def __getattr__(name: str) -> Any:

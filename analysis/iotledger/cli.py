@@ -17,7 +17,7 @@ import warnings
 from typing import Sequence
 
 from ._base import interrupts, places
-from ._commands import bench, calibrate, compare, find, report, reproduce, run, serve
+from ._commands import bench, calibrate, compare, find, report, reproduce, run, serve, trace
 from ._commands import check, explain, init, listing
 from ._commands.arguments import Parser
 from ._commands.errors import BAD_INPUT, FAILED, BadInput, one_line, warn
@@ -70,7 +70,7 @@ def make_parser() -> argparse.ArgumentParser:
     commands = parser.add_subparsers(required=True, metavar="COMMAND", parser_class=Parser)
     for command in (listing, init, check, explain):
         command.add_parser(commands)
-    for command in (run, serve, find, report, compare, calibrate, bench, reproduce):
+    for command in (run, serve, find, report, trace, compare, calibrate, bench, reproduce):
         command.add_parser(commands)
     return parser
 

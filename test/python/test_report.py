@@ -178,7 +178,7 @@ def test_slowest_operations_are_listed_with_their_parts(swept):
                          "key generation"]
     rows = pandas.read_csv(swept / "operations.csv").sort_values("latency_s", ascending=False)
     slowest = rows.iloc[0]
-    assert table[table.index("device") + 1:][:6] == [
+    assert table[table.index("command") + 1:][:6] == [
         str(slowest[column]) for column in ("keyVerification.devices", "network.link.delay", "run",
                                             "operation", "source", "target")]
 

@@ -67,11 +67,23 @@ class Session:
     def start(self, pickled: bytes = b"") -> None:
         """Loads the user's code and sets the run up. @param pickled the objects, if only their names were given"""
         with self._working():
-            if self._code:
-                self._objects.update(pickle.loads(pickled) if pickled else {})
-                for use in self._uses:
-                    self.cast.add(use.kind, use.name, self._code.load(use))
+            self._load(pickled)
             self.run.start()
+
+    def follow(self, begin: int, end: int, source: str, target: str, begin_name: str, end_name: str) -> list[Any]:
+        """Instead of `start`: simulates until an operation has ended. @return the steps of its critical path
+
+        The arguments are the fields of a TracedOperation, with times in nanoseconds and nodes by their names.
+        """
+        with self._working():
+            self._load(b"")
+            return self.run.follow(begin, end, source, target, begin_name, end_name)
+
+    def _load(self, pickled: bytes) -> None:
+        if self._code:
+            self._objects.update(pickle.loads(pickled) if pickled else {})
+            for use in self._uses:
+                self.cast.add(use.kind, use.name, self._code.load(use))
 
     def advance(self, until: float | None = None) -> bool:
         """Simulates until a time [s], or to the end. @return whether the run can go on"""

@@ -14,7 +14,7 @@ from .._figures import report_figures
 from .._figures.figures import PART_NAMES
 from .._figures.report_figures import A_THIRD, WHOLE_PAGE, Figure, shortened, title
 from .._figures.report_page import Section, Table
-from . import events
+from . import events, row_ids
 from .outcomes import Activity
 from .subject import name_first_run
 
@@ -76,9 +76,11 @@ def show_slowest(tables: Tables, activity: Activity, words: list[str]) -> Iterat
     begun = tables.of_load(rows, activity.begin).tolist()
     cells = [[*tables.values[row["point"]], row["run"], *(row[word] for word in words), f"{begun[place]:.3f}",
               human(row["latency_s"], "s"),
-              *(human(values[place], "s") if values[place] > 0 else "" for values in shown.values())]
+              *(human(values[place], "s") if values[place] > 0 else "" for values in shown.values()),
+              row_ids.command(activity.name, rows.index[place])]
              for place, row in enumerate(rows.to_dict("records"))]
     yield Section(f"Slowest {activity.nouns}",
-                  f"The slowest successful {activity.nouns} of all runs, with the time spent in each stage.",
-                  tables=[Table([*tables.names, "run", *words, "start [s]", "latency", *shown], cells,
+                  f"The slowest successful {activity.nouns} of all runs, with the time spent in each stage. In the "
+                  "result's folder, the command shows what one of them waited for.",
+                  tables=[Table([*tables.names, "run", *words, "start [s]", "latency", *shown, "command"], cells,
                                 len(tables.keys) + 1 + len(words))])

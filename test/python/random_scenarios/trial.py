@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import filecmp
 import json
-import os
 import shutil
 import signal
 import subprocess
@@ -19,7 +18,7 @@ from pathlib import Path
 import iotledger as il
 from iotledger._runs.workers import tuned_environment
 
-from . import answers, devices, results, worker
+from . import answers, devices, results, traced, worker
 
 CPU_SECONDS = 20  # half of what a scenario may take; most take one
 # glibc fills memory that is freed, and new memory otherwise (mallopt(3), M_PERTURB): what uses one
@@ -101,7 +100,7 @@ def run(scenario: Path, out: Path, seconds: float, recorded: bool = False) -> En
 
 
 def _find_fault_of_command(folder: Path) -> str:
-    """Checks and runs the scenario of a folder as a user does, with the report."""
+    """Checks and runs the scenario of a folder as a user does, with the report, and traces one of its rows."""
     checked = subprocess.run([sys.executable, "-m", "iotledger", "check", str(folder / "scenario.yaml")], check=False,
                              capture_output=True, text=True)
     if checked.returncode != 0:
@@ -111,7 +110,7 @@ def _find_fault_of_command(folder: Path) -> str:
     done = subprocess.run(command, check=False, capture_output=True, text=True)
     has_run = done.returncode == 0 or "require:    FAILED" in done.stdout or "nothing worked" in done.stderr
     if has_run and (folder / "results" / "report.html").is_file():
-        return ""
+        return traced.find_fault(folder / "results")
     return f"the command fails: {done.stderr}"
 
 

@@ -1,0 +1,54 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`trace`: shows what one transaction, message or operation of a result waited for."""
+
+from __future__ import annotations
+
+import argparse
+
+from .arguments import Commands, to_count, to_path
+from .common import simulator
+from .errors import DONE, BadInput, one_line, refuse, unwritable
+
+FOLDER = "traces"  # in that of the result
+
+
+def add_parser(commands: Commands) -> None:
+    """Adds the command and its arguments."""
+    trace = commands.add_parser("trace", help="repeat a run of a result, and show what one transaction, message or "
+                                "operation waited for")
+    trace.add_argument("folder", metavar="RESULTS", type=to_path, help="the folder of a finished result")
+    which = trace.add_mutually_exclusive_group()
+    which.add_argument("--slowest", action="store_true", help="the slowest row that succeeded (the default)")
+    which.add_argument("--id", metavar="TABLE:NUMBER", help="this row, counted from 0, such as transactions:17")
+    trace.add_argument("--table", metavar="NAME", help="take the slowest row of this table, such as telemetry")
+    trace.add_argument("--point", metavar="N", type=to_count, help="take the slowest row of this point of a sweep")
+    trace.add_argument("--run", metavar="N", type=to_count, help="take the slowest row of this repetition")
+    trace.add_argument("--out", metavar="DIR", type=to_path,
+                       help=f"folder for the page, the SVG and the JSON (default: RESULTS/{FOLDER})")
+    trace.set_defaults(command=execute)
+
+
+def execute(options: argparse.Namespace) -> int:
+    """Executes the command. @return the exit code"""
+    simulator()
+    from .._base.blame import is_blamed
+    from .._trace.critical_path import trace
+
+    try:
+        path = trace(options.folder, options.id, table=options.table, point=options.point, run=options.run)
+    except Exception as error:  # also whatever a plug-in raises
+        if isinstance(error, FileNotFoundError) and not is_blamed(error):
+            raise BadInput(one_line(error)) from None
+        return refuse(error)
+    print(path)
+    out = options.out or options.folder / FOLDER
+    try:
+        files = path.write(out)
+    except OSError as error:
+        raise unwritable(error, out) from None
+    print()
+    for label, file in zip(("page:", "picture:", "Perfetto:"), files):
+        print(f"{label:10}{file}")
+    return DONE

@@ -1,0 +1,98 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`trace` and what it returns."""
+
+from __future__ import annotations
+
+import os
+from pathlib import Path
+
+import pandas as pd
+
+from .._base.points import yaml_text
+from .._results.result import Result
+from .._runs.scenario import ScenarioLike
+from . import faults, page, picture, repeat, rows, spans, terminal, trace_events
+from .story import Story
+
+
+class CriticalPath:
+    """What one transaction, message or operation waited for. `print` shows it as a waterfall, a notebook as a picture.
+
+    Attributes:
+        id: The row's id, such as `transactions:17`.
+        latency_s: Its latency, which the spans add up to.
+        spans: A data frame with a row for each span, in order: `start_s` (in the run), `duration_s`, `kind`
+            (computation, disk, transmission, propagation, queue, retransmission or timer), `name`, `node` and
+            `subject`; on a network also `peer` (the receiver), `link` (whose it is) and `bytes`.
+        faults: A data frame of the faults and elections meanwhile: `name`, `node`, `start_s` and `end_s`, which is
+            missing if the fault did not end.
+    """
+
+    def __init__(self, story: Story):
+        """`trace` makes it."""
+        self._story = story
+        self.id: str = story.row.id
+        self.latency_s: float = story.latency / 1e9
+        self.spans: pd.DataFrame = pd.DataFrame(
+            [(span.begin / 1e9, span.duration / 1e9, span.kind, span.name, span.node, span.subject, span.peer,
+              span.link, span.size) for span in story.spans],
+            columns=["start_s", "duration_s", "kind", "name", "node", "subject", "peer", "link", "bytes"])
+        self.faults: pd.DataFrame = pd.DataFrame(
+            [(fault.name, fault.node, fault.begin / 1e9, float("nan") if fault.end is None else fault.end / 1e9)
+             for fault in story.faults], columns=["name", "node", "start_s", "end_s"])
+
+    def write(self, folder: str | os.PathLike[str]) -> list[Path]:
+        """Writes the page, the SVG and the JSON for Perfetto into a folder, and returns their paths in this order."""
+        stem = self.id.replace(":", "-")
+        texts = {"html": page.page_of(self._story, stem), "svg": picture.svg_of(self._story),
+                 "json": trace_events.json_of(self._story)}
+        Path(folder).mkdir(parents=True, exist_ok=True)
+        paths = [Path(folder, f"{stem}.{ending}") for ending in texts]
+        for path, text in zip(paths, texts.values()):
+            path.write_text(text, encoding="utf-8", errors="replace")
+        return paths
+
+    def __str__(self) -> str:
+        return terminal.text_of(self._story)
+
+    def __repr__(self) -> str:
+        return f"<iotledger.CriticalPath {self.id!r}>"
+
+    def _repr_svg_(self) -> str:
+        return picture.svg_of(self._story)
+
+
+def trace(result: Result | str | os.PathLike[str], id: str | None = None, *, table: str | None = None,
+          point: int | None = None, run: int | None = None, scenario: ScenarioLike | None = None) -> CriticalPath:
+    """Repeats a run of a result, and follows one transaction, message or operation through it.
+
+        path = il.trace("results/fabric-quickstart")
+        print(path.spans.groupby("kind")["duration_s"].sum())
+
+    Args:
+        result: A `Result` or its folder, which stays as it is.
+        id: The row as TABLE:NUMBER; `transactions:17` is `result.transactions.loc[17]`. By default it is the
+            slowest row that succeeded.
+        table: The table from which the slowest row is taken, if not from all.
+        point: Likewise, the point of a sweep.
+        run: Likewise, the repetition.
+        scenario: The scenario that was run. It is needed only if it has functions or classes of a script, which a
+            result does not keep.
+
+    Raises:
+        FileNotFoundError: The folder has no result.
+        ValueError: There is no such row, the row has no latency, or the repeated run does not reproduce it.
+    """
+    if id is not None and (table, point, run) != (None, None, None):
+        raise ValueError("expected either the id of a row, or a table, point or run of which to take the slowest")
+    result = result if isinstance(result, Result) else Result(result)
+    tables = result._tables()
+    row = rows.slowest(tables, table, point, run) if id is None else rows.by_id(tables, id)
+    path = spans.of_steps(repeat.steps_of(result, row, scenario), row.source)
+    values = [f"{name} {value}" for name, value in zip(tables.names, tables.values[row.point])]
+    name = result.manifest["scenario"].get("name", "the scenario")
+    setting = ", ".join([name if isinstance(name, str) else yaml_text(name), *values, f"run {row.run}"])
+    nodes = {node for span in path for node in (span.node, span.peer)}
+    return CriticalPath(Story(row, setting, path, faults.met_by(tables, row, nodes)))

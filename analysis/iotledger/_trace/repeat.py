@@ -1,0 +1,83 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Repeats the run of a row with the simulator's causes recorded, and checks that the row comes about again."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import re
+import tempfile
+from pathlib import Path
+
+from .. import _core
+from .._base.points import yaml_text
+from .._base.traces import Traces
+from .._results.result import Result
+from .._runs.scenario import Scenario, ScenarioLike
+from .._runs.session import Session
+from .._store import manifest
+from .._subjects.tables import Tables
+from .rows import Row
+from .spans import Step
+
+
+def steps_of(result: Result, row: Row, given: ScenarioLike | None) -> list[Step]:
+    """The critical path of a row. @param given has the objects of a script
+
+    @throws ValueError if the run cannot be repeated, or comes to another result
+    """
+    folder, scenario = _run_of(result, row, Scenario.of(given) if given is not None else None)
+    # A run that stops after the operation has most rows as the whole run has them, but not all.
+    for is_whole in (False, True):
+        with tempfile.TemporaryDirectory(prefix="iot-ledger-") as name:
+            try:
+                steps = _repeat(scenario, row, Path(name), is_whole)
+            except _core.RunError:  # as when it stops before its ledger has begun
+                continue
+            if row.is_in(Tables(Path(name))):
+                return steps
+    raise ValueError(f"{result.folder}: expected the repeated run to reproduce {row.id}, but it does not: "
+                     f"{_explain(folder, scenario)}")
+
+
+def _run_of(result: Result, row: Row, given: Scenario | None) -> tuple[Path, Scenario]:
+    """The folder and the scenario of a row's run."""
+    folder = result.folder.absolute()
+    for point in result.manifest.get("points", ()):
+        if point["point"] == row.point:
+            folder = folder / point["folder"] / f"run{row.run}"
+    if folder != result.folder.absolute() or re.fullmatch(r"\d{4}.*/run\d+", "/".join(folder.parts[-2:])):
+        stored = Scenario.load(folder.parent / "scenario.yaml")
+    elif given:
+        stored = given.at_point({})
+    else:  # `il.run` keeps it in the manifest
+        stored = Scenario.parse(yaml_text(result.manifest["scenario"]), str(folder / manifest.NAME))
+    return folder, Scenario(stored.core, given.objects if given else None)
+
+
+def _repeat(scenario: Scenario, row: Row, folder: Path, is_whole: bool) -> list[Step]:
+    session = Session(scenario.core, row.run, folder, Traces().arguments(), scenario.objects)
+    try:
+        with open(os.devnull, "w", encoding="utf-8") as nowhere, contextlib.redirect_stdout(nowhere):
+            steps: list[Step] = session.follow(row.begin, row.end, row.source, row.target, *row.marks)
+            while is_whole and session.advance():
+                pass
+            session.finish()
+        return steps
+    finally:
+        session.close()
+
+
+def _explain(folder: Path, scenario: Scenario) -> str:
+    """The likeliest reason for which the run in a folder is not reproduced, and the cure."""
+    facts = manifest.load(folder)
+    if "partitions" in facts:
+        return "it was divided among cores, which changes its times; run the scenario without --cores"
+    if facts.get("versions", {}).get("program") != manifest.versions(scenario.to_yaml())["program"]:
+        return "another build of the program made it; run the scenario again"
+    if scenario.has("serve"):
+        return "real programs took part in it; replay its recording with `run`, and trace that result"
+    return ("a profile or a plug-in has changed, a plug-in is not deterministic, or a script changed the run while "
+            "it went on")

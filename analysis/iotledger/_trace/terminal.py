@@ -1,0 +1,51 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The waterfall as text."""
+
+from __future__ import annotations
+
+import textwrap
+
+from .._base.text import WIDTH
+from .story import Story
+from .waterfall import Line, duration, lines_of, meanwhile, share, totals
+
+MOST_LINES = 12
+BAR = 12  # letters for the whole latency
+MOST_PLACE = 24  # letters
+
+
+def text_of(story: Story) -> str:
+    """At most WIDTH letters in a line."""
+    lines = lines_of(story.spans, MOST_LINES)
+    width = min(max(len("where"), *(len(line.place) for line in lines)), MOST_PLACE)
+    table = [f"{'start':>8} {'duration':>8}  {'':{BAR}}  {'where':{width}}  what"]
+    for line in lines:
+        start = duration(line.begin - story.row.begin)
+        table.append(_cut(f"{start:>8} {duration(line.duration):>8}  {_bar(line, story):{BAR}}  "
+                          f"{_cut(line.place, width):{width}}  {line.text}", WIDTH))
+    kinds = ", ".join(f"{kind} {share(time, story.latency)}" for kind, time in totals(story.spans, "kind")
+                      if 100 * time >= story.latency)
+    longest = max(story.spans, key=lambda span: span.duration)
+    notes = [f"By kind: {kinds}.", *([f"Meanwhile: {'; '.join(story.list_faults())}."] if story.faults else [])]
+    if behind := meanwhile(longest):
+        notes.insert(0, f"The longest wait ended after: {behind}.")
+    return "\n".join([*_wrap(story.heading, story.origin, story.verdict), "", *table, "", *_wrap(*notes)])
+
+
+def _bar(line: Line, story: Story) -> str:
+    begin = min(BAR * (line.begin - story.row.begin) // story.latency, BAR - 1)
+    return " " * begin + ("█" * min(round(BAR * line.duration / story.latency), BAR - begin) or "│")
+
+
+def _printable(text: str) -> str:
+    return "".join(letter if letter.isprintable() else " " for letter in text)
+
+
+def _cut(text: str, width: int) -> str:
+    return _printable(text if len(text) <= width else f"{text[:width - 1]}…")
+
+
+def _wrap(*paragraphs: str) -> list[str]:
+    return [line for text in paragraphs for line in textwrap.wrap(_printable(text), WIDTH, subsequent_indent="  ")]

@@ -1,0 +1,60 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The critical path in Chrome's trace event format, which Perfetto opens.
+
+Source: Perfetto, docs/getting-started/other-formats.md, "Chrome JSON format". Times are microseconds. Complete events
+(X) of a thread must nest, so each node is a process, and each fault has a thread of its own. Flow events (s, f) draw
+the arrows from node to node.
+"""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+from .story import Story
+
+
+def json_of(story: Story) -> str:
+    """The whole file. Times count from the begin of the operation."""
+    row = story.row
+    processes: dict[str, int] = {}
+    threads: dict[tuple[str, str], int] = {}
+    events: list[dict[str, Any]] = []
+
+    def track(process: str, thread: str) -> dict[str, int]:
+        ids = {"pid": processes.get(process, len(processes) + 1), "tid": threads.get((process, thread), 0)}
+        if not ids["tid"]:
+            ids["tid"] = threads[process, thread] = len(threads) + 1_000_001  # no thread has a process's number
+            events.append({"ph": "M", "name": "thread_name", **ids, "args": {"name": thread}})
+        if process not in processes:
+            processes[process] = ids["pid"]
+            events.append({"ph": "M", "name": "process_name", **ids, "args": {"name": process}})
+            events.append({"ph": "M", "name": "process_sort_index", **ids, "args": {"sort_index": ids["pid"]}})
+        return ids
+
+    def add(name: str, kind: str, ids: dict[str, int], begin: int, end: int, details: dict[str, Any]) -> None:
+        timing = {"ph": "X", "dur": (end - begin) / 1000} if end > begin else {"ph": "I", "s": "t"}
+        events.append({"name": name, "cat": kind, **ids, "ts": (begin - row.begin) / 1000, **timing,
+                       "args": {key: value for key, value in details.items() if value}})
+
+    add(story.heading, "operation", track(row.id, "latency"), row.begin, row.end, dict(row.cells))
+    before: tuple[dict[str, int], int] | None = None  # the track and the middle of the span before
+    for number, span in enumerate(story.spans):
+        ids = track(span.node, f"to {span.peer}" if span.peer else "work")
+        add(span.name, span.kind, ids, span.begin, span.end,
+            {"subject": span.subject, "link": span.link, "bytes": span.size,
+             "ended_after_ns": dict(span.behind[:10])})
+        middle = (span.begin + span.end) // 2
+        if before and before[0] != ids:
+            for phase, (where, time) in (("s", before), ("f", (ids, middle))):
+                events.append({"name": "next", "cat": "flow", "ph": phase, "bp": "e", "id": number, **where,
+                               "ts": (time - row.begin) / 1000})
+        before = ids, middle
+    for fault in story.faults:
+        begin = max(fault.begin, row.begin)
+        end = max(begin, row.end if fault.end is None else min(fault.end, row.end))
+        add(fault.name, "fault", track(fault.node, fault.name), begin, end,
+            {"begin_s": fault.begin / 1e9, "end_s": fault.end and fault.end / 1e9})
+    return json.dumps({"traceEvents": events, "displayTimeUnit": "ns", "otherData": {"row": story.origin}}) + "\n"
