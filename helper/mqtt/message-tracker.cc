@@ -13,7 +13,7 @@
 #include "ns3/trace-handlers.h"
 
 #include <algorithm>
-#include <unordered_map>
+#include <functional>
 #include <utility>
 
 namespace ns3
@@ -202,12 +202,24 @@ class MessageTracker::Broker final : public MqttBrokerObserver
     /// @return the client of this id. @param group of a new one
     Client& Get(const std::string& id, std::string_view group)
     {
-        if (const auto known = m_byId.find(id); known != m_byId.end())
+        const auto hash = static_cast<uint32_t>(std::hash<std::string>()(id));
+        Bucket& bucket = FindBucket(hash, [&](const Client& client) { return client.id == id; });
+        if (bucket.client != 0)
         {
-            return *known->second;
+            return *m_tracker.m_clients[bucket.client];
         }
         Client& client = m_tracker.AddClient(id, group, own.broker);
-        m_byId[client.id] = &client;
+        bucket = {hash, client.number};
+        if (2 * ++m_known > m_byId.size())
+        {
+            for (const Bucket old : std::exchange(m_byId, std::vector<Bucket>(2 * m_byId.size())))
+            {
+                if (old.client != 0)
+                {
+                    FindBucket(old.hash, [](const Client&) { return false; }) = old;
+                }
+            }
+        }
         return client;
     }
 
@@ -292,6 +304,29 @@ class MessageTracker::Broker final : public MqttBrokerObserver
         uint64_t routing{0}; //!< the last that it has matched in
     };
 
+    /// An entry of a hash table with linear probing. Among 100,000 clients, the cache misses of
+    /// std::unordered_map took 3 % of a run.
+    struct Bucket
+    {
+        uint32_t hash{0};
+        uint32_t client{0}; //!< 0: the bucket is free
+    };
+
+    /// @return the bucket of the client for which @p isWanted is true, or else the free one for it.
+    template <typename Predicate>
+    Bucket& FindBucket(uint32_t hash, Predicate isWanted)
+    {
+        for (std::size_t place = hash;; ++place)
+        {
+            Bucket& bucket = m_byId[place & (m_byId.size() - 1)];
+            if (bucket.client == 0 ||
+                (bucket.hash == hash && isWanted(*m_tracker.m_clients[bucket.client])))
+            {
+                return bucket;
+            }
+        }
+    }
+
     Slot& GetSlot(const MqttSession& session)
     {
         if (session.id.slot >= m_slots.size())
@@ -307,7 +342,8 @@ class MessageTracker::Broker final : public MqttBrokerObserver
     }
 
     MessageTracker& m_tracker;
-    std::unordered_map<std::string_view, Client*> m_byId; //!< never iterated
+    std::vector<Bucket> m_byId = std::vector<Bucket>(8); //!< a power of two, at most half full
+    std::size_t m_known{0};                              //!< clients in it
     std::vector<Slot> m_slots;
     uint64_t m_routings{0};
     const Copy* m_older{nullptr}; //!< the newest copy of the message from before its routing

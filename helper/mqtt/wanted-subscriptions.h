@@ -10,6 +10,7 @@
 #include "ns3/mqtt-topic-tree.h"
 
 #include <cstdint>
+#include <deque>
 #include <optional>
 #include <string>
 #include <vector>
@@ -65,7 +66,7 @@ class WantedSubscriptions
     void Unlink(uint32_t& link);
     void Index(uint32_t index);
 
-    std::vector<Subscription> m_all; //!< a free one has no filter
+    std::deque<Subscription> m_all; //!< a free one has no filter
     std::vector<uint32_t> m_free;
     std::vector<uint32_t> m_first; //!< by client
     uint32_t m_ungranted{0};

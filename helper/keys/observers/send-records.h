@@ -12,6 +12,7 @@
 
 #include <map>
 #include <set>
+#include <unordered_map>
 #include <utility>
 
 namespace ns3
@@ -63,9 +64,10 @@ class SendRecords
     struct Sending
     {
         KeyOperation row;
-        std::set<uint32_t> recipients;       //!< devices that have to decrypt
-        std::map<uint32_t, Arrival> awaited; //!< by device that has not tried to decrypt yet
-        bool failed{false};                  //!< a recipient could not decrypt
+        std::set<uint32_t> recipients; //!< devices that have to decrypt
+        /// By device that has not tried to decrypt yet; never iterated.
+        std::unordered_map<uint32_t, Arrival> awaited;
+        bool failed{false}; //!< a recipient could not decrypt
     };
 
     KeyOperationFeed& m_feed;
