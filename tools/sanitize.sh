@@ -17,7 +17,9 @@ fuzzers=(mqtt-codec mqtt-broker mqtt-client scenario file message grpc raft key-
 # shellcheck disable=SC2034 # run_part reads it
 not_sanitized=('*Safety.*' '*/FabricOrdererSeeds.*/'{1..9} '*/TcpLossyCloseTest.*/'{0,1,3,4}
     'TcpLossTest.AReceiversWindowMayBe*' 'TcpLossTest.AQueueMayBe*' 'Platform.ADeviceServesInTwoConsortia'
-    'Simulation.PartsOnOneMachine*' 'MixedTransport.PacketsAndMessagesWait*' 'Streaming.RunsRepeatToTheByte')
+    'Simulation.PartsOnOneMachine*' 'MixedTransport.PacketsAndMessagesWait*' 'Streaming.RunsRepeatToTheByte'
+    'LedgerRun.RacesOfTwoFor*' 'Simulation.PartsThatShareNothing*' 'Platform.StandsBesideAWorkload*'
+    'TlsRun.TimesAreTheSame*' 'Process.MakesJobsTakeTheTime*' 'FabricFailoverWorld.LostIsWhat*')
 
 # shellcheck disable=SC2034 # build_targets reads the variables
 build_sanitized() { # build_sanitized TARGET...

@@ -117,7 +117,8 @@ def test_classes_and_files_that_the_architecture_names_are_there():
 
     assert len(names) > 30 and len(files) > 10
     everything = "\n".join(code.values())
-    assert [name for name in names if not re.search(rf"\b(class|struct) {name}\b|^(\w+::)?{name}\(", everything, re.M)] == []
+    defined = {*re.findall(r"\b(?:class|struct) (\w+)", everything), *re.findall(r"(?m)^(?:\w+::)?(\w+)\(", everything)}
+    assert set(names) - defined == set()
     assert set(files) <= set(code) | {"parameters.py", "architecture.py"}
 
 

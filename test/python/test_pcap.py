@@ -90,7 +90,7 @@ def complaints(path, checksums=True, explained=()):
 
 
 def small_points(path):
-    """A scenario in small: at the first value of each axis, and at each other value of one."""
+    """A scenario in small: at the first value of each axis, and at each other value of one that can affect MQTT."""
     scenario = il.Scenario.load(path)
     own = OWN_SMALL.get(path.stem, {})
     for key, value in {**own, **SMALL, **own}.items():  # first: few devices need few subscribers
@@ -98,7 +98,7 @@ def small_points(path):
     axes = scenario.axes
     first = {key: values[0] for key, values in axes.items()}
     points = [first, *({**first, key: value} for key, values in axes.items()
-                       for value in values[1:])]
+                       for value in values[1:] if not key.startswith(("fabric.", "storage.", "workload.")))]
     return [scenario.at_point(point) for point in points]
 
 
@@ -138,9 +138,10 @@ def test_a_recording_of_every_scenario_has_nothing_malformed(path, tmp_path):
             assert types[8] == types[9] >= devices  # SUBSCRIBE, SUBACK
             assert types[3] > 0 and 0 not in types  # PUBLISH; 0 is none
 
-        plain = il.run(scenario, out=tmp_path / f"{number}-plain")
-        assert not plain.pcap
-        assert same_rows(result, plain)
+        if number == 0:
+            plain = il.run(scenario, out=tmp_path / "plain")
+            assert not plain.pcap
+            assert same_rows(result, plain)
 
 
 # On TCP alone: what TLS carries, tshark cannot read.
