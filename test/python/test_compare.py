@@ -13,7 +13,7 @@ import pandas
 import pytest
 from fake_results import published, write_run, write_sweep
 from iotledger import cli
-from iotledger._compare import ratios
+from iotledger._compare import comparison_answer, ratios
 from iotledger._compare.ratios import Mean
 from iotledger._results import report
 from iotledger._store import parquet
@@ -149,6 +149,15 @@ def test_a_single_run_stands_beside_each_point_of_a_sweep(capsys):
     assert set(found.select(LATENCY, "p95")["verdict"]) == {"untested"}
     found.print()
     assert "a single run has no confidence interval" in capsys.readouterr().out
+
+
+def test_latency_leads_a_comparison_though_a_count_of_the_balance_is_zero_on_one_side():
+    rows = [{"quantity": name, "ratio": ratio, "verdict": "same" if ratio == 1 else "untested"} for name, ratio in [
+        ("balance.no-subscriber", math.inf), ("reconnect.dropped", math.inf), ("create.throughput", 1),
+        ("broker.cpu", 9), (LATENCY, 2)]]
+
+    assert [row["quantity"] for row in comparison_answer.ranked(rows)] == [
+        LATENCY, "broker.cpu", "reconnect.dropped", "balance.no-subscriber", "create.throughput"]
 
 
 def test_real_runs_tell_how_their_scenarios_differ():

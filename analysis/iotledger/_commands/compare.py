@@ -46,7 +46,9 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     except OSError as error:
         raise unwritable(error, out) from None
     print(f"table:   {table}\nplot:    {plot}\nreport:  {page}")
-    fields.update(a=str(options.a), b=str(options.b), notes=list(found.notes), results=str(out),
+    answer = found.answer(options.quantity, options.statistic)
+    fields.update(question=answer.question, verdict=answer.verdict, answer=answer.said,
+                  a=str(options.a), b=str(options.b), notes=list(found.notes), results=str(out),
                   differences={key: {"a": a, "b": b} for key, (a, b) in found.differences.items()},
                   rows=found.select(options.quantity, options.statistic).to_dict("records"))
     return DONE

@@ -7,15 +7,17 @@ from __future__ import annotations
 
 import math
 import os
+import textwrap
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Iterable, Sequence
 
 import pandas as pd
 
 from .._base.points import file_name, short_labels
+from .._base.text import WIDTH
 from .._results.merge import write_text
 from .._results.result import Result
-from . import comparison_text, pairing, ratios
+from . import comparison_answer, comparison_text, pairing, ratios
 from .ratios import Mean, Ratio
 
 if TYPE_CHECKING:
@@ -119,10 +121,19 @@ class Comparison:
             return rows[rows["statistic"].isin(statistics)]
         return rows[(rows["statistic"] == "mean") | (rows["statistic"] == "p95") & _ends_with(rows, ["latency"])]
 
+    def answer(self, quantity: str | Iterable[str] = (),
+               statistic: str | Iterable[str] = ()) -> comparison_answer.Answer:
+        """Returns the `question`, `verdict` and `sentences` of the report, for the rows that `select` returns."""
+        rows: list[Any] = self._labelled(self.select(quantity, statistic)).to_dict("records")
+        return comparison_answer.of(self.a.folder.resolve().name, self.b.folder.resolve().name, rows, self._keys)
+
     def print(self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()) -> None:
-        """Prints the differences between the scenarios, and the rows that `select` returns."""
-        rows = self.select(quantity, statistic)
-        print(f"A: {self.a.folder}\nB: {self.b.folder}")
+        """Prints the answer, the differences between the scenarios, and the rows that `select` returns."""
+        quantity, statistic = ([own] if isinstance(own, str) else list(own) for own in (quantity, statistic))
+        rows, answer = self.select(quantity, statistic), self.answer(quantity, statistic)
+        for text in (answer.question, " ".join(answer.said)):
+            print(textwrap.fill(text, WIDTH, break_long_words=False, break_on_hyphens=False))
+        print(f"\nA: {self.a.folder}\nB: {self.b.folder}")
         comparison_text.print_differences(self.differences, self.notes)
         comparison_text.print_rows(self._labelled(rows), self._keys)
 

@@ -13,34 +13,27 @@ from urllib.parse import quote
 
 import pandas as pd
 
-from .._base.points import short_names
-from .._base.text import clipped, listed, noun
+from .._base.text import clipped
 from .._figures import panels, report_page
 from .._figures.report_figures import AXIS, Figure, layout, literal, title
 from .._figures.report_page import MAX_ROWS, Fact, Opening, Section, Table, Verdict
 from .._results.result import Result
 from .._subjects import network
-from . import comparison_text
-from .comparison_text import name_of, tell_ratio, tell_value
+from . import comparison_answer, comparison_text
+from .comparison_answer import Row, place_of
+from .comparison_text import name_of, tell_ratio
 
 NAME = "comparison.html"
-SIGNIFICANT = ("higher", "lower")
 COLOURS = {"higher": "#D55E00", "lower": "#0072B2", "same": "#009E73", "unclear": "#7F7F7F", "untested": "#CC79A7"}
-COUNTED = {"higher": "significantly higher in B", "lower": "significantly lower in B", "same": "equal",
-           "unclear": "not significantly different", "untested": "different but untested",
-           "only A": "only in A", "only B": "only in B"}
 MOST_RATIOS = 8  # in the plot
 MOST_DIFFERENCES = 3  # on the first screen
-
-Row = Mapping[str, Any]
 
 
 def write(out: Path, a: Result, b: Result, rows: pd.DataFrame, keys: Sequence[str],
           differences: Mapping[str, tuple[str, str]], notes: Sequence[str]) -> Path:
     """Writes the page. @param rows of a comparison's table, with short labels @param keys that are swept"""
     records: list[Any] = rows.to_dict("records")
-    ranked = sorted((row for row in records if not math.isnan(row["ratio"])),
-                    key=lambda row: (row["verdict"] not in SIGNIFICANT, -_distance(row["ratio"])))
+    ranked = comparison_answer.ranked(records)
     sides = {"A": a, "B": b}
     names = {letter: own.folder.resolve().name for letter, own in sides.items()}
     changed = [f"{key} is {clipped(first)} in A and {clipped(second)} in B"
@@ -52,8 +45,9 @@ def write(out: Path, a: Result, b: Result, rows: pd.DataFrame, keys: Sequence[st
               for letter, own in sides.items() if (path := own.folder / "report.html").is_file()]
     pictures = [network.describe(own._tables(), own.manifest["scenario"], f"{letter}: {names[letter]}")
                 for letter, own in sides.items()]
-    opening = Opening(f"How does {names['B']} (B) differ from {names['A']} (A)?", _sentences(ranked, records, keys),
-                      _verdict(records), [_ratios(ranked, records, keys)] if ranked else [],
+    answer = comparison_answer.of(names["A"], names["B"], records, keys)
+    opening = Opening(answer.question, answer.sentences, Verdict(answer.verdict),
+                      [_ratios(ranked, records, keys)] if ranked else [],
                       [own for own in pictures if own], facts)
     head, cells = comparison_text.table_of(rows.head(MAX_ROWS), keys)
     sections = [Section("Figures", "Means, unless a statistic is named, and the 95 % confidence interval of the ratio "
@@ -66,39 +60,8 @@ def write(out: Path, a: Result, b: Result, rows: pd.DataFrame, keys: Sequence[st
                              chapters=[("", sections)], scenario="")
 
 
-def _distance(ratio: float) -> float:
-    """How far a ratio is from 1, the same for half as for twice."""
-    return abs(math.log(ratio)) if ratio > 0 else math.inf
-
-
-def _place(row: Row, keys: Sequence[str]) -> str:
-    return ", ".join(f"{name} {row[key]}" for key, name in short_names(keys).items())
-
-
-def _verdict(rows: Sequence[Row]) -> Verdict:
-    verdicts = {row["verdict"] for row in rows}
-    return Verdict("significant difference" if verdicts & set(SIGNIFICANT) else "untested" if "untested" in verdicts
-                   else "no difference" if verdicts == {"same"} else "no significant difference")
-
-
-def _sentences(ranked: Sequence[Row], rows: Sequence[Row], keys: Sequence[str]) -> list[str]:
-    """The largest difference, a significant one if there is any; and how many figures have each verdict."""
-    counts = {words: count for verdict, words in COUNTED.items()
-              if (count := sum(row["verdict"] == verdict for row in rows))}
-    tally = f"Of {len(rows)} {noun(len(rows), 'figures')}, " + listed(
-        [f"{count} {'is' if count == 1 else 'are'} {words}" for words, count in counts.items()])
-    tally += ": a single run has no confidence interval." if COUNTED["untested"] == list(counts or [""])[-1] else "."
-    if not ranked or (row := ranked[0])["verdict"] == "same":
-        return [tally]
-    place = _place(row, keys)
-    interval = "" if math.isnan(row["low"]) else f", 95 % CI {tell_ratio(row['low'])} to {tell_ratio(row['high'])}"
-    return [f"The largest {'significant ' * (row['verdict'] in SIGNIFICANT)}difference is in {name_of(row)}"
-            f"{place and f' with {place}'}: {tell_value(row, 'b')} in B and {tell_value(row, 'a')} in A "
-            f"(ratio {tell_ratio(row['ratio'])}{interval}).", tally]
-
-
 def _ratios(ranked: Sequence[Row], rows: Sequence[Row], keys: Sequence[str]) -> Section:
-    """The ratios that are farthest from 1, in the order of the table, on a logarithmic axis."""
+    """The ratios that rank first, in the order of the table, on a logarithmic axis."""
     chosen = {id(row) for row in ranked[:MOST_RATIOS]}
     shown = [row for row in rows if id(row) in chosen]
     finite = [row["ratio"] for row in shown if 0 < row["ratio"] < math.inf]
@@ -121,9 +84,9 @@ def _ratios(ranked: Sequence[Row], rows: Sequence[Row], keys: Sequence[str]) -> 
                      "marker": {"color": COLOURS[row["verdict"]], "size": 9, "symbol": mark}, "cliponaxis": False,
                      "error_x": {"array": [within(row["high"], x) - x], "arrayminus": [x - within(row["low"], x)],
                                  "thickness": 1.5, "width": 0, "color": COLOURS[row["verdict"]]},
-                     "text": [literal(f"{name_of(row)} {_place(row, keys)}: {tell_ratio(row['ratio'])}")],
+                     "text": [literal(f"{name_of(row)} {place_of(row, keys)}: {tell_ratio(row['ratio'])}")],
                      "hovertemplate": "%{text}<extra></extra>"})
-    labels = ["<br>".join(panels.label(text, 1) for text in (name_of(row), _place(row, keys)) if text)
+    labels = ["<br>".join(panels.label(text, 1) for text in (name_of(row), place_of(row, keys)) if text)
               for row in shown]
     ticks: Figure
     ticks = ({"tickmode": "array", "tickvals": [0.1, 0.2, 0.5, 1, 2, 5, 10], "tickformat": "~g"}
@@ -136,4 +99,4 @@ def _ratios(ranked: Sequence[Row], rows: Sequence[Row], keys: Sequence[str]) -> 
         "yaxis": {**AXIS, "tickmode": "array", "tickvals": list(range(len(shown))), "ticktext": labels,
                   "tickfont": {"size": 11}, "range": [len(shown) - 0.5, -0.5]}}},
         [(name, colour) for name, colour in COLOURS.items() if any(row["verdict"] == name for row in shown)],
-        f"The {len(shown)} largest differences of {len(ranked)}." * (len(shown) < len(ranked)))
+        f"The {len(shown)} main differences of {len(ranked)}." * (len(shown) < len(ranked)))
