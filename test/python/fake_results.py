@@ -21,6 +21,8 @@ HEADS = {
                     "block,code,envelope_bytes,proposal_bytes,response_bytes",
     "blocks": "run,channel,number,reason,transactions,bytes,cut_s,agreed_s,first_commit_s,last_commit_s",
     "telemetry": "run,publisher,receiver,topic,qos,bytes,sent_s,received_s,latency_s,outcome",
+    "operations": "run,operation,source,target,outcome,start_s,end_s,latency_s,bytes",
+    "load": "run,begin_s,time_s,kind,role,node,busy,queue,wait_s",
 }
 
 

@@ -4,6 +4,7 @@
 """A result begins with its answer: the sentences, the terminal, the requirement and --json."""
 
 import json
+import math
 import re
 import subprocess
 import sys
@@ -18,6 +19,7 @@ from fake_results import published, write_sweep
 from iotledger import cli
 from iotledger._base import text
 from iotledger._results import answer, conditions, report, summary
+from iotledger._subjects import load
 
 SHIPPED = sorted((Path(__file__).resolve().parents[2] / "scenarios").glob("*.yaml"))
 LEDGERS = [path for path in SHIPPED if path.stem.startswith("fabric-")]  # test_pcap.py checks the others
@@ -59,6 +61,18 @@ def answer_of(axes, latencies, repetitions=1, **keys):
     _, tables = write_sweep(Path(tempfile.mkdtemp(dir=".")), axes, repetitions,
                             lambda *point: {"publishes": published(latencies(*point))})
     return answer.of(tables, summary.summarise(tables), {"answer": ["latency"], **keys})
+
+
+def of_tables(rows, **keys):
+    """The answer of one run, and its tables. @param rows by table"""
+    _, tables = write_sweep(Path(tempfile.mkdtemp(dir=".")), {"design": ["a"]}, 1, lambda *_: rows)
+    return answer.of(tables, summary.summarise(tables), keys), tables
+
+
+def operations(name, outcomes, begin=0, size=100):
+    """Rows of operations.csv, one each second, each of which takes a second."""
+    return [f"{name},device1,device2,{outcome},{start},{start + 1},1,{size}"
+            for start, outcome in enumerate(outcomes, begin)]
 
 
 def run(scenario, *options):
@@ -152,6 +166,119 @@ def test_numbers_have_the_digits_that_mean_something(arguments, written):
     assert text.digits(*arguments) == written
 
 
+def test_answer_gate_and_report_take_the_utilization_of_the_busiest_flow():
+    """The CPU is busy 10 % of the first flow's time, idle in a pause, and busy 95 % of the second flow's."""
+    found, tables = of_tables({
+        "publishes": [*published([0.1] * 11), *(f"valve1,valve,t,1,10,{start},0.1,ok" for start in range(30, 41))],
+        "load": [f"{second},{second + 1},cpu,broker,broker,{0.1 if second < 10 else 0.95},broker,0"
+                 for second in (*range(10), *range(30, 40))]}, answer=["cpu"], require="cpu < 40%")
+
+    assert [found.figures[0].values[1], found.checks[1][0].value] == pytest.approx([0.95, 0.95])
+    assert found.bottleneck.startswith("the CPU of broker is busy 95")
+    assert next(load.Load().show(tables, None)).tables[0].rows[0][1] == "the CPU of broker"
+
+
+@pytest.mark.parametrize("events, said, unjudged", [
+    ([], "Sybil is stopped.", ""),
+    (["tamper-key", "tampered-send-caught"], "Sybil and tampered-send are stopped.", ""),
+    (["tamper-key", "tampered-send-caught", "tampered-send-missed"], "Tampered-send succeeds.", ""),
+    (["compromise", "alter-data", "crash"], "Sybil is stopped.", "alter-data and compromise")])
+def test_attacks_are_judged_by_name(events, said, unjudged):
+    found, _ = of_tables({"operations": [*operations("sybil", ["refused"]), *operations("datasend", ["ok"])],
+                          "events": [f"0,device1,{event}," for event in events]}, answer=["successful attacks"])
+
+    assert found.sentences == [said]
+    assert [unjudged in line for line in found.warnings] == [True] * bool(unjudged)
+
+
+@pytest.mark.parametrize("clause", ["balance.delivered > 99%", "balance.lost.broker-down < 1%", "crash events < 1%",
+                                    "stream.stalls < 1%"])
+def test_only_a_share_is_compared_with_a_percentage(clause):
+    (error,) = answer.check(il.Scenario.parse(f"{PLANT}require: {clause} and pubcheck.caught > 99%\n"))
+
+    assert "not a share" in error
+
+
+def test_what_devices_record_is_a_share_only_from_0_to_1():
+    found, _ = of_tables({"columns": "charge,open", "devices": ["1,meter1,meter,5,1", "2,meter1,meter,7,0"]},
+                         require="meter.charge > 20% and meter.open > 20%")
+
+    assert [own.passed for own in found.checks[1]] == [False, True] and "not a share" in found.warnings[0]
+
+
+@pytest.mark.parametrize("other, is_excused", [
+    ("valve loss < 1%", False), ("sensor loss > 1%", False), ("sensor success < 99%", False),
+    ("sensor loss < 60%", True), ("success > 40%", True)])
+def test_only_a_limit_on_its_own_loss_excuses_what_a_flow_lost(other, is_excused):
+    found, _ = of_tables({"publishes": [*published([0.1, "lost"] * 5), *published([0.1] * 5, "valve")]},
+                         require=f"sensor p95 latency < 1s and {other}")
+
+    assert found.checks[1][0].value == (0.1 if is_excused else math.inf)
+
+
+def test_the_loss_in_a_sampled_table_is_that_of_all_rows_of_the_run(monkeypatch):
+    monkeypatch.setattr("iotledger._subjects.tables.MOST_ROWS", 20)
+
+    found = answer_of({"design": ["a", "b"]}, lambda design, run: [0.1] * 399 + [
+        "lost" if (design, run) == ("b", 2) else 0.1], 2, require="loss = 0")
+    rare, _ = of_tables({"operations": [*operations("pubcheck", ["ok"] * 400), *operations("datasend", ["timeout"])]},
+                        require="loss < 1%")
+    entries, _ = of_tables(
+        {"telemetry": [f"publisher1,subscriber1,t,0,1,{start},{start + 1},1,ok" for start in range(400)]
+         + ["publisher2,subscriber1,t,0,1,0,1,1,ok", "publisher2,subscriber1,t,0,1,1,,,lost"]},
+        require="loss < 1%", traffic={"publishers": [{"count": 1}, {"count": 1}]})
+
+    assert [own[0].value for own in found.checks.values()] == [0, 1 / 400]
+    assert (rare.checks[1][0].value, entries.checks[1][0].value) == (1, 0.5)
+
+
+def test_a_mean_is_infinite_only_if_over_5_percent_are_lost():
+    found = answer_of({"lost": ["4", "6"]}, lambda lost, run: ["lost"] * int(lost) + [0.5] * (100 - int(lost)),
+                      require="mean latency < 1s")
+
+    assert [own[0].value for own in found.checks.values()] == [0.5, math.inf]
+
+
+@pytest.mark.parametrize("entries", [["loss", "cause of loss", "p95 latency"],
+                                     ["loss", "cause of loss", "mean latency", "max latency", "p95 latency"]])
+def test_a_table_of_causes_displaces_no_figure(entries):
+    found, _ = of_tables({"publishes": published([0.25, 0.25, "lost", "refused"])}, answer=entries)
+
+    assert "p95 latency" in " ".join(str(found).split()) and "250" in str(found)
+
+
+def test_a_quantity_has_one_column_and_a_flow_one_row():
+    found, _ = of_tables({"operations": [*operations("pubcheck", ["ok"]), *operations("datasend", ["ok"], 1, 900)]},
+                         answer=["bytes", "min latency"])
+
+    assert found.table.head == ["", "mean bytes [B]", "min latency [s]"]
+    assert [row[:2] for row in found.table.rows] == [["key verification", "100"], ["sending data", "900"]]
+
+
+def test_the_round_of_devices_is_called_their_transactions():
+    found, _ = of_tables({"publishes": published([0.1]), "blocks": [],
+                          "transactions": ["devices,1,meter1,Put,write,0,1,1,2,2,2,1,VALID,1,1,1"]},
+                         answer=["devices latency"])
+
+    assert found.sentences == ["The mean latency of the devices' transactions is 2.00 s."]
+
+
+def test_an_unfinished_sweep_has_not_passed(capfd):
+    assert run(SWEPT + "require: loss = 0\n") == 0
+    for path in (Path("results/plant/manifest.json"), *Path("results/plant").glob("0002*/run1/manifest.json")):
+        path.unlink()
+    capfd.readouterr()
+
+    assert cli.main(["report", "results/plant"]) == 0
+
+    printed, result = capfd.readouterr().out, il.Result("results/plant/unfinished")
+    found, tables = result.answer, result._tables()
+    assert "only 1 of 2 runs" in printed and "pass" not in printed and printed.startswith(str(found))
+    assert not all(found.passed.values()) and found.to_dict()["passed"] is None
+    verdict = report._opening(found, tables, summary.summarise(tables), result.manifest["scenario"]).verdict
+    assert verdict.is_good is None and "only 1 of 2 runs" in verdict.text
+
+
 def test_the_gate_and_its_json_agree_with_the_rows_and_rerun_nothing(capfd):
     assert run(SWEPT) == 0
     assert capfd.readouterr().out.startswith("How do the mean latency and throughput depend on delay?")
@@ -203,7 +330,11 @@ def test_find_and_compare_print_json(capfd):
     Path("plant.yaml").write_text(PLANT)
 
     assert cli.main(["compare", "1ms", "100ms", "--json", "--statistic", "max", "--quantity", "latency"]) == 0
-    (row,) = strict(capfd.readouterr().out)["rows"]
+    printed = capfd.readouterr()
+    said = strict(printed.out)
+    (row,) = said["rows"]
+    assert said["verdict"] == "untested" and "difference is in telemetry.latency max" in said["answer"][1]
+    assert " ".join(printed.err.split()).startswith(" ".join([said["question"], *said["answer"]]))
     assert cli.main(["find", "plant.yaml", "link.delay", "--while", "p95 latency < 1us", "--tries", "1", "--json",
                      "--as-written"]) == 1
     limit = strict(capfd.readouterr().out)

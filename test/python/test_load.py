@@ -93,10 +93,12 @@ def test_utilization_does_not_depend_on_the_wait_for_what_fails():
 @pytest.mark.parametrize("end", [10.5, 11.0, 60.0])
 def test_the_last_sample_counts_the_same_however_long_it_is(end):
     """A core is busy half of the time until 10.5 s."""
-    rows = pd.DataFrame({"run": 1, "kind": "cpu", "role": "broker", "node": "broker", "queue": "", "wait_s": 0.0,
-                         "begin_s": [0.0, 10.0], "time_s": [10.0, end], "busy": [0.5, 0.25 / (end - 10)]})
+    rows = pd.DataFrame({"point": 1, "run": 1, "kind": "cpu", "role": "broker", "node": "broker", "queue": "",
+                         "wait_s": 0.0, "begin_s": [0.0, 10.0], "time_s": [10.0, end],
+                         "busy": [0.5, 0.25 / (end - 10)]})
+    spans = pd.DataFrame([{"point": 1, "run": 1, "flow": "", "begin": 0, "end": 10.5, "idle": 10.5}])
 
-    (use,) = load.uses(rows, pd.DataFrame({"begin": [0.0], "end": [10.5]}, [1]))
+    (use,) = load.uses(rows, spans)[1]
 
     assert (use.busy, use.peak) == pytest.approx((0.5, 0.5))
 

@@ -58,7 +58,7 @@ class Answer:
     requirement: str
     """The condition of the key `require`; empty without one."""
     passed: dict[int, bool]
-    """Whether each point meets the requirement; empty without one."""
+    """Whether each point meets the requirement; empty without one. No point of an unfinished sweep does."""
     warnings: Sequence[str] = ()
     """What the figures leave out, such as messages that were still in flight."""
     checks: Mapping[int, Sequence[gate.Check]] = field(default_factory=dict, repr=False)
@@ -69,15 +69,39 @@ class Answer:
     """The swept values of each point, by key."""
     repetitions: int = 1
     """Runs of each point."""
+    unfinished: str = ""
+    """How many runs had finished, if not all had."""
+
+    @property
+    def failed(self) -> list[int]:
+        """The points at which a run breaks the requirement."""
+        return [point for point, every in self.checks.items() if not all(own.passed for own in every)]
+
+    @property
+    def is_met(self) -> bool | None:
+        """Whether all points meet the requirement. None without one, or if runs are missing and none has failed."""
+        return False if self.failed else True if self.checks and not self.unfinished else None
+
+    @property
+    def verdict(self) -> str:
+        """The same in words, such as `failed at 1 of 4 points`; empty without a requirement."""
+        count = len(self.checks)
+        if self.failed:
+            return "failed" + f" at {len(self.failed)} of {count} points" * (count > 1) + " so far" * bool(
+                self.unfinished)
+        if count and self.unfinished:
+            return f"undecided, as only {self.unfinished}"
+        return "passed" * bool(count) + f" at all {count} points" * (count > 1)
 
     def to_dict(self) -> dict[str, Any]:
         """What `run --json` prints of the answer. A number that is not finite is None."""
         return {
             "question": self.question, "answer": list(self.sentences), "bottleneck": self.bottleneck,
             "failures": list(self.failures), "warnings": list(self.warnings), "repetitions": self.repetitions,
-            "requirement": self.requirement or None, "passed": all(self.passed.values()) if self.passed else None,
+            "requirement": self.requirement or None, "passed": self.is_met,
             "points": [{
-                "point": point, "values": dict(values), "passed": self.passed.get(point),
+                "point": point, "values": dict(values),
+                "passed": None if self.unfinished and point not in self.failed else self.passed.get(point),
                 "figures": [{"label": own.label, "quantity": own.quantity or None, "statistic": own.statistic,
                              "unit": own.unit, "value": own.values.get(point), "ci95": own.ci95.get(point),
                              "name": own.names.get(point)} for own in self.figures],
@@ -113,19 +137,25 @@ def _make(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) ->
         figures.sort(key=lambda own: own is not main)
     requirement = conditions.requirement_of(scenario)
     checks = gate.judge(runs, requirement) if requirement else {}
-    warnings = [*(f"answer: this result has no '{text}'" for text, own in named.items() if not own),
+    warnings = [*[f"Only {tables.unfinished}. The figures are of these."] * bool(tables.unfinished),
+                *(f"answer: this result has no '{text}'" for text, own in named.items() if not own),
                 *dict.fromkeys(f"require: {own.error}" for every in checks.values() for own in every if own.error),
                 *(line for subject in tables.subjects for line in subject.warnings(tables))]
+    asked = {*(own.label for own in figures), *(conditions.parse_term(text).quantity for text in named)}
+    if conditions.ATTACKS in asked and reader.unjudged:
+        warnings.append(f"'{conditions.ATTACKS}' does not judge {listed(reader.unjudged)}; see the report's events.")
     if any(own.quantity.startswith("energy.") for own in figures):
         warnings += [line for activity in tables.activities for line in activity.energy_notes(tables)]
     return Answer(
         " ".join(str(scenario.get("question", "")).split()) or _ask(entries, tables), figures,
-        sentences or ["No latency, loss or utilization was measured."], answer_table.of_figures(entries, tables),
+        sentences or ["No latency, loss or utilization was measured."],
+        answer_table.of_figures(entries, tables, sentences),
         _bottleneck(reader, places), _failures(reader, places, tables), requirement,
-        {point: all(own.passed for own in every) for point, every in checks.items()},
+        {point: not tables.unfinished and all(own.passed for own in every) for point, every in checks.items()},
         [*warnings, *filter(None, [tables.tell_shares()])], checks,
         answer_table.of_checks(checks, tables) if checks else None,
-        {point.number: dict(point.values) for point in tables.points}, max(map(len, runs.numbers.values())))
+        {point.number: dict(point.values) for point in tables.points}, max(map(len, runs.numbers.values())),
+        tables.unfinished)
 
 
 def _choose(reader: Reader, scenario: Mapping[str, Any], tables: Tables) -> list[list[Figure]]:

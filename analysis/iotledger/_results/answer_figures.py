@@ -18,10 +18,11 @@ from .._base.described import EVENTS
 from .._base.quantities import half_width, mean_of, pooled_half_width
 from .._figures.figures import PART_NAMES, parts_in
 from .._subjects import failures, load
+from .._subjects.operations import CAUGHT, MISSED
 from .._subjects.outcomes import Activity
 from .._subjects.publishes import ACKS
 from . import conditions, summary as summaries
-from .conditions import ATTACKS, CAUSE, OF_EVENTS, STAGE, USED, Term
+from .conditions import ATTACKS, CAUSE, HIGH_SHARES, LOW_SHARES, OF_EVENTS, STAGE, USED, Term
 from .gate import Runs
 
 # What some names of the summary are in words, with {0} for a group of the pattern.
@@ -40,8 +41,10 @@ WORDS = {
     r"energy\.([^.]+)\.power": "{0} power", r"([^.]+)\.cpu_time": "{0} CPU time", r"([^.]+)\.memory": "{0} memory"}
 EVENT_WORDS = {"forked": "commits of forged blocks", "rejected": "rejections by peers", "refused": "refusals",
                "records-lost": "acknowledged records lost", "token-stolen": "stolen tokens"}
-HIGH_SHARES = ("success", "delivery", "caught", "refused", "recovered", "resumed")  # ends of names in the summary
-LOW_SHARES = ("loss", "cpu")
+TAMPERED = "tampered-send"  # the attack that `pubcheck.caught` judges, by the name of its events
+# Faults that are attacks, each with the name under which it can be judged.
+ATTACKING = {"alter-data": "", "compromise": "", "forge-endorsement": "", "replay": "", "replay-token": "",
+             "tamper-key": TAMPERED}
 RESOURCES = {"cpu": "CPU", "link": "link", "disk": "disk"}
 
 
@@ -250,16 +253,34 @@ class Reader:
                                                  for point, own in counts.items()})
         return replace(figure, is_share=True, better="")
 
-    def _attacks(self) -> Figure:
-        """How many kinds of attack were accepted at least once. The parts are the accepted shares."""
+    @cached_property
+    def _accepted(self) -> dict[int, dict[str, float]]:
+        """The share of the attempts that succeeded, by point and attack, of those whose attempts the result counts."""
         parts: dict[int, dict[str, float]] = {}
         for name, rows in self._rows.items():
             attack, _, last = name.rpartition(".")
             for point, row in rows.items() if last == "refused" and f"{attack}-refused" in EVENTS else ():
                 parts.setdefault(point, {})[attack] = 1 - row["mean"]
+        # As `pubcheck.caught`, which a run without any verification lacks.
+        sends = self._tables.events[self._tables.events["event"].isin((CAUGHT, MISSED))]
+        for point, share in (sends["event"] == MISSED).groupby(sends["point"]).mean().to_dict().items():
+            parts.setdefault(int(point), {})[TAMPERED] = float(share)
+        return parts
+
+    @property
+    def unjudged(self) -> list[str]:
+        """The attacks that took place, and of which `successful attacks` says nothing at some point."""
+        events = self._tables.events[self._tables.events["event"].isin(list(ATTACKING))]
+        return sorted({event for point, event in zip(events["point"], events["event"])
+                       if ATTACKING[event] not in self._accepted.get(point, ())})
+
+    def _attacks(self) -> Figure:
+        """How many kinds of attack were accepted at least once. The parts are the accepted shares."""
+        parts = self._accepted
         names = {point: [attack for attack, share in own.items() if share > 0] for point, own in parts.items()}
         return replace(_largest(ATTACKS, "1", parts), values={point: float(len(own)) for point, own in names.items()},
-                       names={point: ", ".join(own) or "none" for point, own in names.items()}, statistic="count")
+                       names={point: ", ".join(own) or f"none of {', '.join(parts[point])}"
+                              for point, own in names.items()}, statistic="count")
 
     def _use(self, term: Term) -> Figure:
         is_peak = term.statistic == "max"
@@ -280,17 +301,20 @@ class Reader:
     def _of_summary(self, term: Term) -> Iterator[Figure]:
         statistic = term.statistic or ("max" if term.quantity == "memory" else "mean")
         names = [name for name in self._rows if conditions.is_named(name, term)]
+        spoken = {flow.prefix: flow.activity.spoken(flow.name) for flow in self._flows}
+        in_words = {name: next((text.format(*match.groups()) for pattern, text in WORDS.items()
+                                if (match := re.fullmatch(pattern, name))), "") for name in names}
         for own in self._statistics(names, statistic):
             subject, _, last = own.quantity.rpartition(".")
-            words = next((text.format(*match.groups()) for pattern, text in WORDS.items()
-                          if (match := re.fullmatch(pattern, own.quantity))), "")
+            words = in_words[own.quantity] * all(in_words.values())  # the figures of one entry are named alike
             is_share = own.unit == "1" and last in (*HIGH_SHARES, *LOW_SHARES) and all(
                 0 <= row["min"] and row["max"] <= 1 for row in self._rows[own.quantity].values())
             better = ("higher" if is_share and last in HIGH_SHARES else
-                      "lower" if is_share or words or last == "lost" else "")
+                      "lower" if is_share or in_words[own.quantity] or last == "lost" else "")
             front = "" if statistic == "mean" and (words or is_share) else f"{statistic} "
             yield replace(own, label=front + (words or own.quantity), is_share=is_share, better=better,
-                          measure=front + last if len(names) > 1 else "", subject=subject if len(names) > 1 else "")
+                          measure=front + last if len(names) > 1 else "",
+                          subject=spoken.get(subject, subject) if len(names) > 1 else "")
 
 
 def _split(pairs: Mapping[int, tuple[float, float]]) -> tuple[dict[int, float], dict[int, float]]:

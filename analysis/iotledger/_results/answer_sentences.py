@@ -81,8 +81,9 @@ def write(entries: Sequence[Sequence[Figure]], places: Places) -> list[str]:
     """The sentences about the first two entries of `answer`. @param entries the figures of each"""
     if len(places.points) == 1:
         clauses = [_of_one_point(figures, places.points[0]) for figures in entries[:MOST_NAMED]]
-        if all(len(own) == 1 and not own[0].names for own in entries[:MOST_NAMED]):
-            clauses = [listed(clauses)] if clauses else []
+        plain = [clause for clause, own in zip(clauses, entries) if not own[0].names]
+        if plain and all(len(own) == 1 for own in entries[:MOST_NAMED]):  # these share a sentence
+            clauses = list(dict.fromkeys(listed(plain) if clause in plain else clause for clause in clauses))
     else:
         told = [lead(own) for own in entries[:1]]
         for figures in entries[1:2]:
@@ -118,9 +119,9 @@ def _some(names: Sequence[str]) -> str:
 def _naming(figure: Figure, point: int) -> str:
     name = figure.names[point]
     if figure.label == ATTACKS:
-        count = figure.values[point]
-        return (f"{listed(name.split(', '))} {'succeeds' if count == 1 else 'succeed'}" if count else
-                "no attack succeeds")
+        attacks = name.split(", ") if figure.values[point] else list(figure.parts[point])
+        verbs = ("succeeds", "succeed") if figure.values[point] else ("is stopped", "are stopped")
+        return f"{listed(attacks)} {verbs[len(attacks) > 1]}"
     return "nothing is lost" if name == "none" else f"the {figure.label} is '{name}'"
 
 

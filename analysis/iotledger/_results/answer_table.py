@@ -18,7 +18,7 @@ from .conditions import ATTACKS, STAGE
 from .gate import Check
 
 NO_VALUE = "–"
-PASSED, FAILED = "pass", "FAIL"
+PASSED, FAILED, UNDECIDED = "pass", "FAIL", "undecided"
 MOST_LETTERS = 60  # of a swept value
 MOST_COLUMNS = 6  # of figures, that a terminal surely has room for
 SMALL_PART = 0.01  # share of the latency below which stages are shown together
@@ -26,12 +26,14 @@ SMALL_PART = 0.01  # share of the latency below which stages are shown together
 Cell = tuple[Figure, int] | None  # a figure at a point
 
 
-def of_figures(entries: Sequence[Sequence[Figure]], tables: Tables) -> Table:
-    """A row for each point. Of a single point a row for each flow, or else for each stage, cause or attack."""
+def of_figures(entries: Sequence[Sequence[Figure]], tables: Tables, sentences: Sequence[str]) -> Table:
+    """A row for each point. Of a single point a row for each flow; or else for each stage, cause or attack, if the
+    sentences have all other figures."""
     figures = [own for entry in entries for own in entry]
     points = [point.number for point in tables.points]
     if len(points) == 1 and (named := [own for own in figures if own.names and len(own.parts[points[0]]) > 1]):
-        if all(len(entry) == 1 for entry in entries):
+        if all(len(entry) == 1 for entry in entries) and all(
+                f"he {own.label} is " in " ".join(sentences) for own in figures if own is not named[0]):
             return _of_parts(named[0], points[0])
     subjects = list(dict.fromkeys(own.subject for own in figures))
     if len(points) == 1 and all(subjects) and len({own.measure for own in figures}) < len(figures):
@@ -50,7 +52,8 @@ def of_figures(entries: Sequence[Sequence[Figure]], tables: Tables) -> Table:
 
 def of_checks(checks: Mapping[int, Sequence[Check]], tables: Tables) -> Table:
     """A row for each point: whether it passes, and the measured value of each clause."""
-    texts = [*_swept(tables), ("result", [PASSED if all(check.passed for check in own) else FAILED
+    good = UNDECIDED if tables.unfinished else PASSED
+    texts = [*_swept(tables), ("result", [good if all(check.passed for check in own) else FAILED
                                           for own in checks.values()])]
     columns = []
     for own in zip(*checks.values()):

@@ -39,13 +39,15 @@ SYNONYMS = {"failures": "loss", "failure": "loss", "failed": "loss", "lost": "lo
             "cores": "cpu", "links": "link", "use": "cpu", "utilisation": "cpu", "utilization": "cpu"}
 USED = {"cpu": ("cpu",), "link": ("sending", "receiving", "trunk"), "disk": ("disk",)}
 COUNTS = re.compile(r"(?i)(balance|outage|failover|handshake)\..*(lost|delivered|failed)")  # of the summary; no shares
+HIGH_SHARES = ("success", "delivery", "caught", "refused", "recovered", "resumed")  # ends of names in the summary
+LOW_SHARES = ("loss", "cpu")
 OF_EVENTS = "events"  # as in `forked events`: how many a run has
 STAGE, CAUSE, ATTACKS = "slowest stage", "cause of loss", "successful attacks"  # only in `answer`: they name something
 NAMING = re.compile(rf"(?i)(?:the )?(?:main )?({STAGE}|{CAUSE}|{ATTACKS})(?: of (.+))?")
 NO_CONDITION = "none"  # as the value of `require`
 FILLERS = ("of", "the", "rate", "ratio", "usage")
 EXAMPLE = "such as 'p95 latency < 1s and loss < 1%'"
-UNANSWERED = 0.05  # from this share on a mean counts as endless, as a 95th percentile does
+UNANSWERED = 0.05  # above this share a mean counts as infinite, as a 95th percentile does
 BEYOND = 20  # operations beyond a percentile, or failed ones at the allowed share, that a trial needs
 # The share of operations that a trial resolves at least, and in place of a single one, which only a full run can show.
 WIDEST_TAIL, EXTREME_TAIL = 0.01, 0.001
@@ -86,6 +88,7 @@ class Clause:
     sign: str
     bound: float
     unit: str  # of the bound, as in the summary
+    is_percentage: bool = False  # whether the bound is written with %, and is not 0
 
     @property
     def is_upper(self) -> bool:
@@ -95,7 +98,12 @@ class Clause:
     @property
     def is_share(self) -> bool:
         """Whether its quantity is a share of something."""
-        return self.quantity in QUANTITIES and self.unit == "1"
+        return (self.quantity in QUANTITIES or self.is_percentage) and self.unit == "1"
+
+    @property
+    def limits_loss(self) -> bool:
+        """Whether it bounds loss from above, or success from below."""
+        return (self.quantity, self.is_upper) in (("loss", True), ("success", False))
 
     def holds(self, value: float) -> bool:
         """Whether a measured value keeps it."""
@@ -127,7 +135,7 @@ class Demand(NamedTuple):
 def demand(clauses: Sequence[Clause]) -> Demand:
     """Of all clauses together."""
     latencies = [own.bound for own in clauses if own.quantity == "latency" and own.is_upper]
-    losses = [_tail(own) for own in clauses if (own.quantity, own.is_upper) in (("loss", True), ("success", False))]
+    losses = [_tail(own) for own in clauses if own.limits_loss]
     return Demand(min(latencies, default=0.0), min(filter(None, losses), default=0.0), min(map(_tail, clauses)),
                   all(own.quantity in QUANTITIES and own.quantity != "memory" for own in clauses),
                   max(round(BEYOND / min(_tail(own) or EXTREME_TAIL, WIDEST_TAIL)) for own in clauses))
@@ -165,7 +173,17 @@ def _parse_clause(text: str) -> Clause:
         raise ValueError(f"condition: {match[1].strip()}: expected < or >; only 0 can be met exactly")
     if not term:
         raise ValueError(f"condition: expected a clause {EXAMPLE}; got '{text}'")
-    return Clause(*term, match[2], bound[0], unit or bound[1] or "1")
+    clause = Clause(*term, match[2], bound[0], unit or bound[1] or "1", "%" in match[3] and bound[0] != 0)
+    if quantity == OF_EVENTS or COUNTS.match(f"{term.subject}.{quantity}"):
+        _check_share(clause)
+    return clause
+
+
+def _check_share(clause: Clause) -> None:
+    """Refuses a percentage of one of the simulator's quantities that is not a share."""
+    if clause.is_percentage and clause.quantity.lower() not in (*QUANTITIES, *HIGH_SHARES):
+        raise ValueError(f"condition: {clause.text}: expected a value without %, as this is not a share "
+                         "like 'loss' or 'success'")
 
 
 def _parse_term(text: str) -> Term | None:
@@ -222,9 +240,12 @@ def check(scenario: Any) -> list[str]:
     errors = []
     for key, text in [*(("answer", own) for own in terms_of(tree)), *([("require", requirement)] * bool(requirement))]:
         try:
-            terms: Sequence[Term | Clause] = [parse_term(text)] if key == "answer" else parse(text)
-            for term in terms:
-                _check_name(term, "devices" in tree)
+            if key == "answer":
+                _check_name(parse_term(text), "devices" in tree)
+            for clause in parse(text) if key == "require" else ():
+                _check_name(clause, "devices" in tree)
+                if "devices" not in tree:  # programs may record shares of any name
+                    _check_share(clause)
         except ValueError as error:
             place = getattr(scenario, "core", scenario).locate(key)
             errors.append(f"{place}: {key}: {str(error).removeprefix('condition: ')}")
@@ -264,8 +285,8 @@ def measure(clause: Clause, outcome: Outcome, clauses: Sequence[Clause]) -> floa
     if quantity in USED:
         values = [use.peak if clause.statistic == "max" else use.busy for use in used_by(clause, outcome)]
     elif quantity == "latency":
-        counts_lost = not any(own.quantity in ("loss", "success") for own in clauses)
-        values = [_latency(flow, clause.statistic, counts_lost) for flow in flows]
+        values = [_latency(flow, clause.statistic, not any(_limits_loss_of(own, flow, outcome) for own in clauses))
+                  for flow in flows]
         if clause.statistic == "max":  # the slowest may not be among the rows that were kept
             values = [max(value, outcome.slowest(flow)) if flow.share < 1 else value
                       for value, flow in zip(values, flows)]
@@ -287,6 +308,15 @@ def measure(clause: Clause, outcome: Outcome, clauses: Sequence[Clause]) -> floa
                          f"{''.join(f' ({own})' for own in [', '.join(dict.fromkeys(names))] if own)}, "
                          f"got '{clause.subject if quantity in QUANTITIES and clause.subject else clause.quantity}'")
     return max(values) if clause.is_upper else min(values)
+
+
+def _limits_loss_of(clause: Clause, flow: Flow, outcome: Outcome) -> bool:
+    """Whether a clause fails if this flow loses too much."""
+    subject = clause.subject.lower()
+    group = flow.activity.balance_group(flow.name).lower().removesuffix(".publish")
+    return clause.limits_loss and (
+        any(own is flow for own in (named(outcome.flows, subject) if subject else outcome.main))
+        or (group == subject if subject else group not in ("", "attacker")))
 
 
 def named(flows: Sequence[AnyFlow], subject: str) -> list[AnyFlow]:
@@ -346,6 +376,9 @@ def _from_summary(clause: Clause, outcome: Outcome) -> list[float]:
     statistic = clause.statistic or ("max" if clause.quantity == "memory" else "mean")
     if statistic not in rows:
         raise ValueError(f"condition: {clause.text}: expected mean, min, p50, p95, p99 or max, got '{statistic}'")
+    is_fraction = rows["min"].min() >= 0 and rows["max"].max() <= 1
+    if not (is_fraction and clause.quantity.lower() in map(str.lower, outcome.tables.recorded(texts=False))):
+        _check_share(clause)
     units = set(rows["unit"]) - {clause.unit}
     if clause.bound and units and (clause.unit != "1" or units & {"s", "B"}):
         raise ValueError(f"condition: {clause.text}: expected a value with a unit that fits '{units.pop()}'")

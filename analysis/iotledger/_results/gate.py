@@ -13,11 +13,12 @@ import pandas as pd
 
 from .._base.points import Point, yaml_value
 from .._subjects.failures import groups_of
+from .._subjects.outcomes import Activity
 from .._subjects.subject import Subject
 from .._subjects.tables import Tables
 from . import conditions, summary
 from .conditions import Clause
-from .outcome import Outcome
+from .outcome import Outcome, count_by_publisher
 
 PUBLISHERS = "traffic.publishers"
 
@@ -43,6 +44,7 @@ class Runs:
         self.tables = tables
         self._scenario = scenario
         self._places: dict[str, dict[Any, Any]] = {}  # of each run's rows, by table
+        self._counts: dict[str, pd.DataFrame] = {}
 
     @cached_property
     def numbers(self) -> dict[int, list[int]]:
@@ -65,6 +67,12 @@ class Runs:
             self._places[subject.name] = rows.groupby(["point", "run"]).indices
         return rows.iloc[self._places[subject.name].get((point, run), [])]
 
+    def counts(self, name: str) -> pd.DataFrame:
+        """`count_by_publisher` of a table."""
+        if name not in self._counts:
+            self._counts[name] = count_by_publisher(self.tables, name)
+        return self._counts[name]
+
     def outcome(self, point: Point, run: int) -> Outcome:
         """What a run has shown."""
         swept = point.values.get(PUBLISHERS)
@@ -86,7 +94,7 @@ class _TablesOfRun(Tables):
 
 
 class _OutcomeOfRun(Outcome):
-    """Takes its summary from those of all runs, which count every row of a sampled table."""
+    """Takes its summary and its counts from those of all runs, which count every row of a sampled table."""
 
     def __init__(self, runs: Runs, point: Point, run: int, publishers: Sequence[int]):
         super().__init__(_TablesOfRun(runs, point, run), publishers=publishers)
@@ -94,8 +102,16 @@ class _OutcomeOfRun(Outcome):
 
     @cached_property
     def summary(self) -> pd.DataFrame:
-        rows = self._runs.summaries
-        return rows[(rows["point"] == self._point) & (rows["run"] == self._run)].set_index("quantity")
+        return self._own(self._runs.summaries).set_index("quantity")
+
+    def _ends(self, kind: Activity) -> pd.DataFrame:
+        return self._own(self._runs.tables.whole(kind.name).ends)
+
+    def _counts(self, name: str) -> pd.DataFrame:
+        return self._own(self._runs.counts(name))
+
+    def _own(self, rows: pd.DataFrame) -> pd.DataFrame:
+        return rows[(rows["point"] == self._point) & (rows["run"] == self._run)]
 
 
 def judge(runs: Runs, condition: str) -> dict[int, list[Check]]:

@@ -64,7 +64,8 @@ def _publish(out: Path, runs: Sequence[tuple[Point, Path]], repetitions: int, sc
             if (out / name).is_file():
                 parquet.convert(out / name, texts)
     made = [name for name in ("scenario.yaml", *TABLES, *DERIVED) if (out / name).is_file()]
-    manifest.write(out, manifest.of_sweep(scenario_yaml, points, repetitions, manifests), made)
+    facts = manifest.of_sweep(scenario_yaml, points, repetitions, manifests)
+    manifest.write(out, {**facts, UNFINISHED: state} if state else facts, made)
     return tables
 
 
@@ -119,7 +120,7 @@ def _publish_unfinished(out: Path, answer: Callable[..., None] | None) -> Tables
     withdraw_unfinished(out)
     (out / UNFINISHED).mkdir(exist_ok=True)
     return _publish(out / UNFINISHED, runs, scenario.repetitions, Inputs(text).stored(text),
-                    f"{len(runs)} of {total} {noun(total, 'runs')} had finished", answer)
+                    f"{len(runs)} of {total} {noun(total, 'runs')} had finished" * (len(runs) < total), answer)
 
 
 def withdraw_unfinished(out: Path) -> None:

@@ -13,19 +13,18 @@ from typing import Iterator, Sequence
 import numpy as np
 import pandas as pd
 
-from .._store.measures import OK, is_pending
+from .._store.measures import IN_FLIGHT, OK, is_pending
 from .._subjects.tables import Tables
 from .._subjects import balance, load
 from .._subjects.outcomes import Activity
 from .._subjects.publishes import ACKS
+from .._subjects.steady import OVERDUE, SETTLING, judged
 from . import backlog as backlogs, summary
 
-SETTLING = 0.2  # of a flow's time, in which its queues fill
 GROWING = 0.01  # [s/s] by which latency rises if a queue gets 1 % more than it serves
 PERCENTILES = (0.1, 0.5, 0.9)  # in which that is looked for: a queue may hold up all operations, or only some
 SENT = 0.97  # of the rate that was asked for: clients that send less do not keep up
 ERRORS = 4  # standard errors of the first quarter's mean, by which a rise has to exceed chance
-OVERDUE = 1.0  # [s] in flight, before which a flow of which nothing has arrived is not held against a trial
 FEWEST = 40  # operations that show a trend
 
 
@@ -85,10 +84,15 @@ class Flow:
         return float(ends.between(begin + shift, end + shift).sum() / (end - begin) / self.share)
 
 
-def _without_pending(rows: pd.DataFrame) -> pd.DataFrame:
-    """Leaves out messages in flight that may yet arrive as fast as others have. Older ones count as unanswered."""
-    end = (rows["sent_s"] + rows["latency_s"].fillna(0.0)).max()
-    return rows[~(is_pending(rows) & (end - rows["sent_s"] <= rows["latency_s"].max()))]
+def count_by_publisher(tables: Tables, name: str) -> pd.DataFrame:
+    """Of all messages in a table that arrived or failed: `count` and `bad` by `point`, `run` and `publisher`."""
+    return pd.concat(map(_by_publisher, tables.pieces(name, ["publisher", "outcome", "cause"])), ignore_index=True)
+
+
+def _by_publisher(rows: pd.DataFrame) -> pd.DataFrame:
+    rows = rows[~is_pending(rows)]
+    return rows.assign(count=1, bad=rows["outcome"] != OK).groupby(
+        ["point", "run", "publisher"], as_index=False)[["count", "bad"]].sum()
 
 
 class Outcome:
@@ -121,7 +125,7 @@ class Outcome:
                 continue
             pending = rows[is_pending(rows)]
             ages = np.fmax(self.tables.resources["time_s"].max(), rows[kind.begin].max()) - pending[kind.begin]
-            rows = _without_pending(rows) if "cause" in rows else kind.counted(rows)
+            rows = judged(kind, rows)
             rows = rows.assign(begin=rows[kind.begin], good=kind.is_good(rows), answered=kind.is_answered(rows))
             for name, own in kind.flows(rows):
                 own_ages = ages[pending[kind.group] == name] if kind.group else ages
@@ -139,24 +143,34 @@ class Outcome:
         groups = {group: loss for group, loss in every.items() if not math.isnan(loss)}
         asked = [group for group in every if (group.lower() == subject if subject else group != "attacker")]
         found = {group: groups[group] for group in asked if group in groups}
-        for flow in flows:
-            group = flow.activity.balance_group(flow.name)
-            found[group or f"{flow.activity.name}.{flow.name}"] = groups.get(group, float((~flow.rows["good"]).mean()))
+        shares = {(flow.activity, flow.name): float((~flow.rows["good"]).mean()) for flow in flows}
+        for kind in (own for own in self.tables.activities if own.name in self.tables.shares):
+            drawn = {flow.name for flow in self.flows if flow.activity is kind}
+            for group, ends in kind.flows(kind.counted(self._ends(kind))):
+                name = kind.flow_name(self.tables, group)
+                is_meant = (subject in (name.lower(), kind.name) if subject else
+                            name not in kind.preparing and not name.endswith(ACKS))
+                if (kind, name) in shares or (is_meant and name not in drawn):  # a sample may lack a rare flow
+                    ends = ends[ends["outcome"] != IN_FLIGHT] if kind.are_messages else ends
+                    shares[kind, name] = (
+                        float(ends.loc[~ends["is_good"], "count"].sum() / ends["count"].sum()) if len(ends) else 1.0)
+        for (kind, name), share in shares.items():
+            group = kind.balance_group(name)
+            found[group or f"{kind.name}.{name}"] = groups.get(group, share)
         return list(found.values()) or [1.0 for _ in asked]
+
+    def _ends(self, kind: Activity) -> pd.DataFrame:
+        """How all rows of a sampled table ended, as `Whole` has it."""
+        return self.tables.whole(kind.name).ends
+
+    def _counts(self, name: str) -> pd.DataFrame:
+        """`count_by_publisher` of a sampled table."""
+        return count_by_publisher(self.tables, name)
 
     @cached_property
     def uses(self) -> list[load.Use]:
         """What was used in the flow that used it most, the fullest first."""
-        rows = self.tables.load
-        found: dict[tuple[str, str], load.Use] = {}
-        spans = [flow.span for flow in self.main if flow.span[1] > flow.span[0]] or [(0.0, rows["time_s"].max())]
-        idle = max(*(end for _, end in spans), *(flow.end for flow in self.flows), 0.0)
-        for begin, end in spans:
-            span = pd.DataFrame({"begin": [begin], "end": [end], "idle": [idle]}, [rows["run"].max()])
-            for use in load.uses(rows, span) if end > begin else ():
-                known = found.setdefault((use.kind, use.role), use)
-                found[use.kind, use.role] = max(known, use, key=lambda own: (own.busy, own.wait))
-        return sorted(found.values(), key=lambda use: -use.busy)
+        return next(iter(load.of_points(self.tables).values()), [])
 
     def _by_entry(self, rows: pd.DataFrame) -> list[pd.DataFrame]:
         """Messages by entry of `traffic.publishers`, whose nodes are numbered in that order."""
@@ -171,9 +185,11 @@ class Outcome:
         """The share that failed of each entry of `traffic.publishers`, if there are several: the balance pools them."""
         if len(self._publishers) < 2:
             return []
-        entries = [*self._by_entry(self.tables.telemetry), *self._by_entry(self.tables.deliveries)]
-        ends = [rows.loc[~is_pending(rows), "outcome"] for rows in entries]
-        return [float((own != OK).mean()) for own in ends if len(own)]
+        tables = {"telemetry": self.tables.telemetry, "deliveries": self.tables.deliveries}
+        counts = [self._counts(name) if name in self.tables.shares else _by_publisher(rows)
+                  for name, rows in tables.items() if name in self.tables]
+        return [float(own["bad"].sum() / own["count"].sum())
+                for rows in counts for own in self._by_entry(rows) if len(own)]
 
     @cached_property
     def summary(self) -> pd.DataFrame:

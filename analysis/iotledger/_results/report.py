@@ -32,6 +32,7 @@ def build(out: Path, points: Sequence[Point], repetitions: int, scenario_yaml: s
     @param state of the sweep, if it has not ended @param answer called when there is a summary @return the tables
     """
     tables = Tables(out, points)
+    tables.unfinished = state
     numbers = summary.summarise(tables)
     summary.write(numbers, out / "summary.csv")
     if answer:
@@ -72,11 +73,8 @@ def page(tables: Tables, numbers: pd.DataFrame, repetitions: int, scenario_yaml:
 
 def _opening(answer: answers.Answer, tables: Tables, numbers: pd.DataFrame, scenario: Mapping[str, Any]) -> Opening:
     """The first screen."""
-    passed, verdict = list(answer.passed.values()), None
-    if passed:
-        count = len(passed) if all(passed) else passed.count(False)
-        where = f" at {count} of {len(passed)} points" * (len(passed) > 1)
-        verdict = Verdict(f"{'Passed' if all(passed) else 'Failed'}{where}: {answer.requirement}", all(passed))
+    said = answer.verdict
+    verdict = Verdict(f"{said[0].upper()}{said[1:]}: {answer.requirement}", answer.is_met) if said else None
     picture = network.describe(tables, scenario)
     facts = [*[Fact("Bottleneck", sentence(answer.bottleneck))] * bool(answer.bottleneck),
              *(Fact("Failures", line) for line in answer.failures[:MOST_FAILURES]),

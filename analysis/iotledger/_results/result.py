@@ -169,7 +169,9 @@ class Result:
             return Tables(self.folder)
         scenario = self.folder / "scenario.yaml"  # has the keys in their order; an unfinished sweep has none
         text = scenario.read_text(encoding="utf-8") if scenario.is_file() else yaml_text(self.manifest["scenario"])
-        return Tables(self.folder, merge.points_of(self.manifest, text))
+        tables = Tables(self.folder, merge.points_of(self.manifest, text))
+        tables.unfinished = self.manifest.get(merge.UNFINISHED, "")
+        return tables
 
     @cached_property
     def pcap(self) -> list[Path]:

@@ -61,12 +61,8 @@ def _bottom(answer: Answer, most: int, is_clipped: bool = False) -> list[str]:
 def _requirement(answer: Answer) -> list[str]:
     if not answer.verdicts:
         return []
-    table, passed = answer.verdicts, list(answer.passed.values())
-    failed = passed.count(False)
-    if len(passed) > 1:
-        verdict = f"FAILED at {failed} of {len(passed)} points" if failed else f"passed at all {len(passed)} points"
-    else:
-        verdict = "FAILED" if failed else "passed"
+    table, failed = answer.verdicts, set(answer.failed)
+    passed, verdict = [point not in failed for point in answer.checks], answer.verdict.replace("failed", "FAILED")
     shown = sorted(sorted(range(len(passed)), key=passed.__getitem__)[:MOST_VERDICTS])  # those that fail come first
     notes = [f"the worst of {answer.repetitions} runs"] * (answer.repetitions > 1)
     notes += [f"{len(shown)} of {len(passed)} points; --json has all"] * (len(shown) < len(passed))

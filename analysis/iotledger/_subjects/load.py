@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import weakref
 from typing import TYPE_CHECKING, Any, Iterator, NamedTuple, Sequence
 
 import numpy as np
@@ -14,8 +15,7 @@ from .._base.text import human, percent
 from .._figures import figures
 from .._figures.report_figures import Figure, over_time, shortened, step_edges, title
 from .._figures.report_page import Section, Table
-from . import events
-from .outcomes import Activity
+from . import events, steady
 from .subject import Subject
 
 if TYPE_CHECKING:
@@ -28,6 +28,8 @@ NAMES = {"cpu": "the CPU of {}", "thread": "a thread of {}", "disk": "the disk o
 FAMILIES = {"core": ("cpu", "thread"), "link": ("sending", "receiving", "trunk"), "disk": ("disk",)}
 FULL = 0.9  # of the time busy; a wait grows as 1 / (1 - busy), so it is ten times the work there
 MOST_LINES = 5  # in the terminal
+
+_found: weakref.WeakKeyDictionary[Tables, dict[int, list[Use]]] = weakref.WeakKeyDictionary()
 
 
 class Load(Subject):
@@ -58,8 +60,9 @@ class Load(Subject):
         labels = {point: tables.labels(pd.DataFrame({"point": drawn}))[point] or "run 1" for point in drawn}
         yield Section(
             "Bottlenecks",
-            f"Utilization of the busiest core, link and disk under load, and the longest wait in any queue. A "
-            f"resource with at least {percent(FULL)} utilization is a bottleneck. The plots show the first run"
+            f"Utilization of the busiest core, link and disk, each in the round or flow that used it most, and the "
+            f"longest wait in any queue. Warm-up and pauses are excluded. A resource with at least {percent(FULL)} "
+            f"utilization is a bottleneck. The plots show the first run"
             f"{'' if len(found) == 1 else ' of each point' if len(drawn) == len(found) else ' of the busiest points'}. "
             f"{tables.tell_clock()}".strip(),
             dict(_over_time(tables, labels)),
@@ -84,28 +87,46 @@ class Use(NamedTuple):
         return NAMES[self.kind].format(self.node or self.queue)
 
 
-def uses(rows: pd.DataFrame, spans: pd.DataFrame) -> list[Use]:
-    """What was used at one point, the fullest first.
+def uses(rows: pd.DataFrame, spans: pd.DataFrame) -> dict[int, list[Use]]:
+    """What was used at each point, the fullest first. `busy` is of the flow that used it most, over all repetitions.
 
-    @param spans `begin` and `end` [s] of what counts, by run; and `idle` [s], if work goes on after `end`. The sample
-           in which the work ends counts only until then, however long the run has waited afterwards
+    @param spans as `steady.spans` has them. The sample in which the work ends counts only until `idle`, however long
+           the run has waited afterwards
     """
-    rows = rows.join(spans.assign(idle=spans.get("idle", spans["end"])), on="run", how="inner")
+    found: dict[int, dict[tuple[str, str], Use]] = {int(point): {} for point in rows["point"].unique()}
+    for _, of_flow in spans.groupby("flow", sort=False):
+        for point, use in _uses_in(rows, of_flow):
+            both = found[point].get((use.kind, use.role), use), use
+            longest = max(both, key=lambda own: own.wait)
+            found[point][use.kind, use.role] = max(both, key=lambda own: (own.busy, own.wait))._replace(
+                peak=max(own.peak for own in both), queue=longest.queue, wait=longest.wait)
+    # A thread that waits for a core counts as busy: where the cores are full, they are the cause.
+    return {point: sorted((use for use in own.values() if use.kind != "thread"
+                           or own.get(("cpu", use.role), use._replace(busy=0.0)).busy < FULL),
+                          key=lambda use: -use.busy) for point, own in found.items()}
+
+
+def _uses_in(rows: pd.DataFrame, spans: pd.DataFrame) -> Iterator[tuple[int, Use]]:
+    """@param spans one for each run at most"""
+    rows = rows.merge(spans, on=steady.RUN)
     rows = rows.assign(weight=np.minimum(rows["time_s"], rows["end"]) - np.maximum(rows["begin_s"], rows["begin"]))
     rows = rows[rows["weight"] > 0]
+    if rows.empty:
+        return
     stretch = (rows["time_s"] - rows["begin_s"]) / (np.minimum(rows["time_s"], rows["idle"]) - rows["begin_s"])
-    rows = rows.assign(busy=np.minimum(rows["busy"] * stretch, 1.0))
-    length = float((spans["end"] - spans["begin"]).sum())
-    found = []
-    for (kind, role), own in rows.groupby(["kind", "role"]):
-        times = (own["busy"] * own["weight"]).groupby(own["node"]).sum()
-        longest = own.loc[own["wait_s"].idxmax()]
-        mean = times.sum() / length
-        peak = max([mean, *own.loc[own["time_s"] < own["idle"], "busy"]])  # the last sample may be of an instant
-        found.append(Use(kind, role, times.idxmax(), mean, peak, longest["queue"], longest["wait_s"]))
-    # A thread that waits for a core counts as busy: where the cores are full, they are the cause.
-    full = {use.role for use in found if use.kind == "cpu" and use.busy >= FULL}
-    return sorted((use for use in found if use.kind != "thread" or use.role not in full), key=lambda use: -use.busy)
+    busy = np.minimum(rows["busy"] * stretch, 1.0)
+    # The last sample may be of an instant.
+    rows = rows.assign(time=busy * rows["weight"], peak=np.where(rows["time_s"] < rows["idle"], busy, 0.0))
+    keys = ["point", "kind", "role"]
+    nodes = rows.groupby([*keys, "node"], as_index=False)["time"].sum()
+    found = rows.groupby(keys).agg(time=("time", "sum"), peak=("peak", "max"))
+    for table, by, columns in ((nodes, "time", ["node"]), (rows, "wait_s", ["queue", "wait_s"])):
+        found = found.join(table.sort_values(by, ascending=False, kind="stable").drop_duplicates(keys).set_index(
+            keys)[columns])
+    lengths = (spans["end"] - spans["begin"]).groupby(spans["point"]).sum().to_dict()
+    for (point, kind, role), time, peak, node, queue, wait in found.itertuples(name=None):
+        mean = time / lengths[point]
+        yield int(point), Use(kind, role, node, mean, max(mean, peak), queue, wait)
 
 
 def fullest(found: Sequence[Use], family: str) -> Use | None:
@@ -114,24 +135,10 @@ def fullest(found: Sequence[Use], family: str) -> Use | None:
 
 
 def of_points(tables: Tables) -> dict[int, list[Use]]:
-    """What was used at each point, from the first to the last operation, message or transaction of each run."""
-    runs = tables.load.groupby(["point", "run"]).agg(begin=("begin_s", "min"), end=("time_s", "max")).astype(float)
-    told = [_spans(tables, activity) for activity in tables.activities if len(tables.rows(activity))]
-    if told:
-        spans = pd.concat(told).groupby(["point", "run"]).agg({"begin": "min", "end": "max"})
-        runs.update(spans[spans["end"] > spans["begin"]])
-    return {int(point): uses(rows, runs.loc[point]) for point, rows in tables.load.groupby("point")}
-
-
-def _spans(tables: Tables, kind: Activity) -> pd.DataFrame:
-    """`begin` and `end` [s] of a table's work, by point and run. Waiting for what fails in the end is no work."""
-    rows = tables.rows(kind)
-    if kind.name in tables.shares:  # the first and the last row may not be among those that were kept
-        return tables.whole(kind.name).spans
-    ended = kind.ended(rows)
-    times = rows[["point", "run"]].assign(
-        begin=rows[kind.begin], end=ended.where(kind.is_good(rows) | ended.isna(), rows[kind.begin]))
-    return times.groupby(["point", "run"]).agg({"begin": "min", "end": "max"})
+    """What was used at each point under steady load. Answers, conditions and the report all read this."""
+    if tables not in _found:
+        _found[tables] = uses(tables.load, steady.spans(tables)) if len(tables.load) else {}
+    return _found[tables]
 
 
 def _tell(use: Use | None) -> str:

@@ -48,6 +48,7 @@ class Tables:
         labels = {key: short_labels(point.values[key] for point in points) for key in self.keys}
         self.values = {point.number: [labels[key][value] for key, value in point.values.items()]
                        for point in points}
+        self.unfinished = ""  # as in `4 of 8 runs had finished`, if the tables lack runs of their sweep
         self.shares: dict[str, float] = {}  # of the rows of tables that were too long to be kept
         self.moments: dict[tuple[int, str], Moments] = {}  # of these tables' quantities, by point and name
         self._rows: dict[str, pd.DataFrame] = {}

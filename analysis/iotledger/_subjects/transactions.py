@@ -75,6 +75,9 @@ class Transactions(Activity):
     def reasons(self, events: pd.DataFrame) -> Counter[str]:
         return error_messages(events)
 
+    def spoken(self, flow: str) -> str:
+        return "the devices' transactions" if flow == OF_DEVICES else flow
+
     def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series]:
         is_read = rows["kind"] == "read"
         undivided = (rows["committed_s"] - rows["ordered_s"]).where(rows["cut_s"].isna(), 0.0)  # its block is not known
