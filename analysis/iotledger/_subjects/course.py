@@ -66,9 +66,13 @@ def _steps(end: str, begins: np.ndarray, rates: np.ndarray) -> Figure:
             "hovertemplate": f"%{{y}} {end} per second at %{{x}}s<extra></extra>"}
 
 
-def show_slowest(tables: Tables, activity: Activity, words: list[str]) -> Iterator[Section]:
-    """Those that took longest, of all points and runs, with their stages. @param words the columns that name them"""
+def show_slowest(tables: Tables, activity: Activity, words: list[str], nouns: str = "") -> Iterator[Section]:
+    """Those that took longest, of all points and runs, with their stages.
+
+    @param words the columns that name them @param nouns what they are called, if not as the activity has it
+    """
     rows = tables.whole(activity.name).slowest
+    rows = rows if rows.empty else rows[rows["latency_s"] > 0]  # the others have nothing to trace
     if rows.empty:
         return
     shown = {PART_NAMES[name]: values.tolist() for name, values in activity.stages(rows).items()
@@ -79,8 +83,9 @@ def show_slowest(tables: Tables, activity: Activity, words: list[str]) -> Iterat
               *(human(values[place], "s") if values[place] > 0 else "" for values in shown.values()),
               row_ids.command(activity.name, rows.index[place])]
              for place, row in enumerate(rows.to_dict("records"))]
-    yield Section(f"Slowest {activity.nouns}",
-                  f"The slowest successful {activity.nouns} of all runs, with the time spent in each stage. In the "
-                  "result's folder, the command shows what one of them waited for.",
+    nouns, stages = nouns or activity.nouns, ", with the time spent in each stage" if shown else ""
+    yield Section(f"Slowest {nouns}",
+                  f"The slowest successful {nouns} of all runs{stages}. In the result's folder, the command shows what "
+                  "one of them waited for.",
                   tables=[Table([*tables.names, "run", *words, "start [s]", "latency", *shown, "command"], cells,
                                 len(tables.keys) + 1 + len(words))])

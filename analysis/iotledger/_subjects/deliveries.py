@@ -9,8 +9,9 @@ from typing import TYPE_CHECKING, Iterator
 
 import pandas as pd
 
-from .._figures.report_page import Card
+from .._figures.report_page import Card, Section
 from .._store.measures import message_ended
+from . import course
 from .outcomes import Activity
 
 if TYPE_CHECKING:
@@ -39,3 +40,8 @@ class Deliveries(Activity):
 
     def cards(self, tables: Tables) -> Iterator[Card]:
         return iter(())
+
+    def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+        yield from super().show(tables, summary)
+        if len(tables.deliveries):
+            yield from course.show_slowest(tables, self, ["publisher", "subscriber"], "deliveries")

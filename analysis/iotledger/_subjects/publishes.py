@@ -66,4 +66,5 @@ class Publishes(Activity):
         yield from super().show(tables, summary)
         if len(tables.publishes):
             yield from course.over_time(tables, self)
+            yield from course.show_slowest(tables, self, ["node"])
         yield from events.show_log(tables)

@@ -13,7 +13,7 @@ from .._base.quantities import Quantity
 from .._figures import figures, report_figures
 from .._figures.report_page import Section
 from .._store.measures import steps
-from . import slowest
+from . import course, slowest
 from .outcomes import Activity
 
 if TYPE_CHECKING:
@@ -73,3 +73,4 @@ class Requests(Activity):
                           {"steps": report_figures.parts(bars, "Mean of all requests", frame.title)},
                           report_figures.part_legend(bars), has_switch=True, is_wide=bool(frame.curve_keys))
         yield from slowest.show(tables, self, tables.requests)
+        yield from course.show_slowest(tables, self, ["application"])

@@ -13,7 +13,7 @@ from .._base.quantities import Quantity
 from .._base.text import human
 from .._figures.report_page import Section, Table
 from .._store.measures import steps
-from . import slowest
+from . import course, slowest
 from .outcomes import Activity
 from .subject import by_quantity, points_in
 
@@ -63,6 +63,7 @@ class Streams(Activity):
                           Table([*tables.names, "token", "connect", "buffer", "live delay", "stall time",
                                  "peak viewers"], rows, len(tables.keys))])
         yield from slowest.show(tables, self, tables.streams)
+        yield from course.show_slowest(tables, self, ["viewer"])
 
 
 def viewers(rows: pd.DataFrame) -> pd.Series:
