@@ -19,7 +19,7 @@ namespace ns3
 namespace iotledger
 {
 
-// The critical path of one operation. iotledger/_trace/path.py reads it. Times are in nanoseconds.
+// The critical path of one operation. iotledger/_trace/spans.py reads it. Times are nanoseconds.
 namespace
 {
 
@@ -44,18 +44,20 @@ ListSpans(const std::vector<PathSpan>& spans, const NodeNames& names)
     return rows;
 }
 
-/// Starts @p run, and simulates it to just after the operation. @return its critical path
-py::list
+/// Starts @p run, and simulates it to just after the operation. @return its critical path;
+/// None if more than @p limit steps happen while the operation lasts
+py::object
 FollowOperation(PythonRun& run,
                 int64_t begin,
                 int64_t end,
                 const std::string& source,
                 const std::string& target,
                 const std::string& beginName,
-                const std::string& endName)
+                const std::string& endName,
+                uint32_t limit)
 {
     auto& network = run.Use()->GetNetwork();
-    const auto recorder = CauseRecorder::Start(begin, end);
+    const auto recorder = CauseRecorder::Start(begin, end, limit);
     run.Start();
     recorder->WatchLinks();
     for (const auto* watched : network.resources->GetSources())
@@ -81,6 +83,10 @@ FollowOperation(PythonRun& run,
     }
     constexpr double MARGIN = 1e-6; // [s] more than a double rounds away
     run.Advance(NanoSeconds(end).GetSeconds() + MARGIN);
+    if (recorder->GetGraph().IsFull())
+    {
+        return py::none();
+    }
     return ListSpans(FindCriticalPath(recorder->GetGraph(), operation), names);
 }
 
@@ -96,7 +102,8 @@ BindCauses(py::class_<PythonRun>& run)
             py::arg("source"),
             py::arg("target"),
             py::arg("begin_name"),
-            py::arg("end_name"));
+            py::arg("end_name"),
+            py::arg("limit"));
 }
 
 } // namespace iotledger

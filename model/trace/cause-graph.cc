@@ -7,6 +7,7 @@
 #include "cause-graph.h"
 
 #include "ns3/direct-simulator.h"
+#include "ns3/simulator.h"
 
 #include <vector>
 
@@ -15,9 +16,10 @@ namespace ns3
 namespace iotledger
 {
 
-CauseGraph::CauseGraph(int64_t begin, int64_t end)
+CauseGraph::CauseGraph(int64_t begin, int64_t end, Id limit)
     : m_begin(begin),
       m_end(end),
+      m_limit(limit),
       m_steps{{begin - 1, "", 0, 0, NO_NODE, 0, Kind::TIMER}}
 {
 }
@@ -26,7 +28,13 @@ bool
 CauseGraph::IsRecording() const
 {
     const int64_t now = DirectSimulator::GetSteps();
-    return now >= m_begin && now <= m_end;
+    return now >= m_begin && now <= m_end && !IsFull();
+}
+
+bool
+CauseGraph::IsFull() const
+{
+    return m_steps.size() >= m_limit;
 }
 
 const CauseGraph::Step&
@@ -49,6 +57,10 @@ CauseGraph::Add(const Step& step)
         return 0;
     }
     m_steps.push_back(step);
+    if (IsFull())
+    {
+        Simulator::Stop();
+    }
     return GetSize() - 1;
 }
 

@@ -43,17 +43,21 @@ class CauseGraph
         /// last step. Of a wait, the step of other work that ended it; 0: none is known.
         Id other;
         uint32_t node;
-        uint32_t bytes; //!< of a DEPARTURE [B]
+        /// Of a DEPARTURE [B]. Of a SUBJECT, the size of the message that leaves next, if it names
+        /// that [B]. Of a packet's wait for a link, the number of the recorder's log of that link.
+        uint32_t bytes;
         Kind kind;
     };
 
-    CauseGraph(int64_t begin, int64_t end);
+    /// @param limit how many steps it takes; with the last one, it stops the simulator
+    CauseGraph(int64_t begin, int64_t end, Id limit);
 
-    bool IsRecording() const; //!< @return whether now is within the window
+    bool IsRecording() const; //!< @return whether now is within the window, and it is not full
+    bool IsFull() const;
     const Step& operator[](Id id) const;
     Id GetSize() const;
 
-    Id Add(const Step& step); //!< @return 0 outside the window
+    Id Add(const Step& step); //!< @return 0 unless it is recording
 
     /// Adds a step at the node of its @p cause.
     Id Add(Id cause, Kind kind, const char* label, int64_t time, Id other = 0);
@@ -69,6 +73,7 @@ class CauseGraph
   private:
     int64_t m_begin;
     int64_t m_end;
+    Id m_limit;
     std::deque<Step> m_steps;
     std::unordered_set<std::string> m_labels;
 };

@@ -17,10 +17,12 @@
 #include "ns3/trace-handlers.h"
 
 #include <algorithm>
+#include <array>
 #include <deque>
 #include <map>
 #include <optional>
 #include <set>
+#include <string_view>
 #include <tuple>
 #include <unordered_map>
 #include <utility>
@@ -39,8 +41,8 @@ using StepId = CauseGraph::Id;
 class WorkRecorder : public CauseRecorder
 {
   public:
-    WorkRecorder(int64_t begin, int64_t end)
-        : m_graph(begin, end)
+    WorkRecorder(int64_t begin, int64_t end, StepId limit)
+        : m_graph(begin, end, limit)
     {
     }
 
@@ -139,8 +141,8 @@ class WorkRecorder : public CauseRecorder
             if (turn != held)
             {
                 const uint32_t node = m_graph[m_cause].node;
-                const StepId wait = m_graph.Add(
-                    {m_graph[turn].time, "wait for its thread", held, 0, node, 0, Kind::QUEUE});
+                const StepId wait =
+                    m_graph.Add({m_graph[turn].time, THREAD.data(), held, 0, node, 0, Kind::QUEUE});
                 m_cause = m_graph.Graft(m_cause, turn, wait);
             }
         });
@@ -240,11 +242,23 @@ class WorkRecorder : public CauseRecorder
         }
     }
 
+    /// @return the step that has asked for a computation; of another step, that step
+    StepId FindRequest(StepId step) const
+    {
+        if (m_graph[step].kind != Kind::COMPUTATION)
+        {
+            return step;
+        }
+        const StepId turn = m_graph[m_graph[step].cause].cause;
+        return m_graph[turn].label == THREAD ? m_graph[turn].cause : turn;
+    }
+
     CauseGraph m_graph;
     StepId m_cause{0}; //!< of what happens now
 
   private:
     static constexpr int64_t OPERATION = -1; //!< as the time of a key
+    static constexpr std::string_view THREAD = "wait for its thread";
 
     struct Event
     {
@@ -301,6 +315,72 @@ class WorkRecorder : public CauseRecorder
     std::unordered_map<const void*, const void*> m_schedulers; //!< their hosts
 };
 
+/// When one link has transmitted the bytes of one direction of a connection.
+class LinkLog
+{
+  public:
+    /// @param offset in the stream, after the bytes [B], modulo 2^32
+    void Add(int64_t begin, int64_t end, uint32_t offset)
+    {
+        const Entry last = m_entries.empty() ? Entry{begin, begin, 0, offset} : m_entries.back();
+        begin = std::clamp(last.end, begin, std::max(end, last.end));
+        m_entries.push_back({begin,
+                             std::max(begin, end),
+                             last.before + last.end - last.begin,
+                             std::max(last.offset, Unwrap(offset, last.offset))});
+    }
+
+    /// @return for how long, between two times, it transmitted the bytes between two offsets
+    int64_t GetTime(int64_t since, int64_t until, uint64_t first, uint64_t last) const
+    {
+        if (m_entries.empty())
+        {
+            return 0;
+        }
+        const auto find = [this](uint64_t offset) {
+            const int64_t own = Unwrap(static_cast<uint32_t>(offset), m_entries.back().offset);
+            const auto after = Find([own](const Entry& entry) { return entry.offset <= own; });
+            return after == m_entries.end() ? m_entries.back().end : after->begin;
+        };
+        return std::max<int64_t>(AddUp(std::min(until, find(last))) -
+                                     AddUp(std::max(since, find(first))),
+                                 0);
+    }
+
+  private:
+    struct Entry
+    {
+        int64_t begin;
+        int64_t end;
+        int64_t before; //!< the durations of all earlier entries
+        int64_t offset; //!< the highest so far [B]
+    };
+
+    static int64_t Unwrap(uint32_t offset, int64_t near)
+    {
+        return near + static_cast<int32_t>(offset - static_cast<uint32_t>(near));
+    }
+
+    template <typename Predicate>
+    std::vector<Entry>::const_iterator Find(Predicate isEarlier) const
+    {
+        return std::partition_point(m_entries.begin(), m_entries.end(), isEarlier);
+    }
+
+    int64_t AddUp(int64_t until) const
+    {
+        const auto after = Find([until](const Entry& entry) { return entry.begin < until; });
+        if (after == m_entries.begin())
+        {
+            return 0;
+        }
+        const Entry& last = *std::prev(after);
+        return last.before + std::min(last.end, until) - last.begin;
+    }
+
+    std::vector<Entry> m_entries;
+};
+
 /// Also records how messages get from node to node.
 class NetworkRecorder final : public WorkRecorder
 {
@@ -338,7 +418,25 @@ class NetworkRecorder final : public WorkRecorder
     void Write(const void* channel, uint64_t bytes) override
     {
         auto& out = *m_ends[channel].out;
-        out.writes.push_back({m_cause, out.written += bytes});
+        const StepId origin = FindRequest(m_cause); // TLS computes once for each record
+        out.first = origin == std::exchange(out.origin, origin) ? out.first : out.written;
+        out.writes.push_back({m_cause, out.first, out.written += bytes});
+    }
+
+    /// What was written to a gRPC stream has waited with the stream.
+    void Resume(const Key& key, Kind kind, const char* label) override
+    {
+        if (const auto own = m_ends.find(key.owner); own != m_ends.end() && kind == Kind::QUEUE)
+        {
+            for (auto& write : own->second.out->writes)
+            {
+                const StepId held =
+                    m_graph.Add(write.cause, Kind::SUBJECT, "", m_graph[write.cause].time);
+                write.cause = m_graph.Add(held, kind, m_graph.Keep(label), Now(), m_cause);
+            }
+            return;
+        }
+        WorkRecorder::Resume(key, kind, label);
     }
 
     void Identify(const void* channel,
@@ -373,23 +471,52 @@ class NetworkRecorder final : public WorkRecorder
                   bool awaitsRepair) override
     {
         auto& out = *m_ends[channel].out;
+        if (!std::exchange(out.hasSent, true) && m_graph.IsRecording())
+        {
+            m_senders[channel].connected = Now();
+        }
+        const uint64_t offset = out.writes.empty() ? out.written : out.writes.front().end;
+        std::vector<const LinkLog*> links;
+        if (m_graph.IsRecording())
+        {
+            out.links.resize(m_hops.size());
+            for (const auto& link : out.links)
+            {
+                links.push_back(&link);
+            }
+        }
         for (; messages > 0 && !out.writes.empty(); --messages)
         {
-            const StepId held = out.writes.front().cause;
+            const Written written = out.writes.front();
             out.writes.pop_front();
             Train train{0, {}, peerNode, awaitsRepair};
             if (m_graph.IsRecording())
             {
-                const StepId wait = AddSendWait(held, channel, Now());
+                const StepId wait = AddSendWait(written, channel, Now(), links);
                 const uint32_t node = m_graph[wait].node;
                 const auto size = static_cast<uint32_t>(bytes);
                 train.departure = m_graph.Add({Now(), "", wait, 0, node, size, Kind::DEPARTURE});
                 train.hops = node == peerNode ? std::vector<Hop>() : m_hops;
+                VisitHops([&](std::size_t i, int64_t ready, int64_t start, int64_t /* end */) {
+                    if (i < train.hops.size())
+                    {
+                        const int64_t own =
+                            links[i]->GetTime(ready, start, written.first, written.end);
+                        train.hops[i].queue -= own;
+                        train.hops[i].transmission += own;
+                    }
+                });
             }
             if (peer)
             {
                 m_ends[peer].trains.push_back(std::move(train));
             }
+        }
+        if (m_graph.IsRecording())
+        {
+            VisitHops([&](std::size_t i, int64_t /* ready */, int64_t start, int64_t end) {
+                out.links[i].Add(start, end, static_cast<uint32_t>(offset));
+            });
         }
     }
 
@@ -403,6 +530,7 @@ class NetworkRecorder final : public WorkRecorder
         if (isNew)
         {
             own.firstSent[sequence] = Now();
+            own.connected = sequence == FIRST_SEQUENCE ? Now() : own.connected;
             return;
         }
         const auto later = own.firstSent.upper_bound(sequence);
@@ -470,22 +598,40 @@ class NetworkRecorder final : public WorkRecorder
         {
             return;
         }
-        const StepId held = *written;
         if (m_graph[arrival].kind != Kind::ARRIVAL) // the reader had paused
         {
             const uint32_t node = m_graph[arrival].node;
             m_cause = m_graph.Add({Now(),
                                    "wait in the send and receive buffers",
-                                   held,
+                                   written->cause,
                                    arrival,
                                    node,
                                    0,
                                    Kind::QUEUE});
             return;
         }
-        CauseGraph::Step copy = m_graph[departure];
-        copy.cause = AddSendWait(held, in.sender, copy.time);
-        m_cause = m_graph.Graft(arrival, departure, m_graph.Add(copy));
+        std::vector<CauseGraph::Step> way;
+        std::vector<const LinkLog*> links;
+        for (StepId id = arrival; id >= departure; id = m_graph[id].cause)
+        {
+            way.push_back(m_graph[id]);
+            if (way.back().kind == Kind::QUEUE && way.back().bytes != 0)
+            {
+                links.push_back(&m_links[way.back().bytes]);
+            }
+        }
+        m_cause = AddSendWait(*written, in.sender, way.back().time, links);
+        for (auto step = way.rbegin(); step != way.rend(); ++step)
+        {
+            if (step->kind == Kind::QUEUE && step->bytes != 0)
+            {
+                m_cause =
+                    AddWait(m_cause, step->label, step->time, *written, {&m_links[step->bytes]});
+                continue;
+            }
+            step->cause = m_cause;
+            m_cause = m_graph.Add(*step);
+        }
     }
 
     void Close(const void* channel) override
@@ -520,7 +666,7 @@ class NetworkRecorder final : public WorkRecorder
                 uint64_t bytes,
                 const std::string& subject) override
     {
-        const StepId received = m_ends[reader].out->Read(bytes).value_or(0);
+        const StepId received = m_ends[reader].out->Read(bytes).value_or(Written{}).cause;
         const StepId departure = FindDeparture(received);
         const auto found = m_packed.find(ToTuple(message));
         if (found == m_packed.end() || departure == 0) // it was sent before the window
@@ -543,8 +689,10 @@ class NetworkRecorder final : public WorkRecorder
         own = own == equal.end() ? std::find_if(equal.begin(), equal.end(), isItsNode) : own;
         own = own == equal.end() ? equal.begin() : own;
         const StepId anchor = isDirect ? own->write : m_graph[departure].cause;
-        const StepId named =
-            m_graph.Add(own->held, Kind::SUBJECT, m_graph.Keep(subject), m_graph[own->held].time);
+        const auto& sent = m_graph[own->held];
+        const auto size = static_cast<uint32_t>(bytes);
+        const StepId named = m_graph.Add(
+            {sent.time, m_graph.Keep(subject), own->held, 0, sent.node, size, Kind::SUBJECT});
         const StepId wait = m_graph.Add(named,
                                         Kind::QUEUE,
                                         "gRPC send queue and flow control",
@@ -559,29 +707,36 @@ class NetworkRecorder final : public WorkRecorder
     }
 
   private:
+    static constexpr uint32_t FIRST_SEQUENCE = 1; //!< of data: the SYN of ns-3 has number 0
+
+    struct Written
+    {
+        StepId cause;
+        uint64_t first; //!< [B] in the stream, where the writes of this origin begin
+        uint64_t end;   //!< [B] in the stream
+    };
+
     /// One direction of a connection.
     struct Stream
     {
-        struct Written
-        {
-            StepId cause;
-            uint64_t end; //!< [B] in the stream
-        };
-
         std::deque<Written> writes; //!< that have not been passed on
         uint64_t written{0};        //!< [B]
         uint64_t read{0};           //!< [B]
+        StepId origin{0};           //!< of the latest write
+        uint64_t first{0};          //!< likewise
         const void* sender{nullptr};
+        bool hasSent{false};        //!< at message level
+        std::vector<LinkLog> links; //!< at message level, of its route
 
-        /// @return the cause of the write that has the last of the next @p bytes
-        std::optional<StepId> Read(uint64_t bytes)
+        /// @return the write that has the last of the next @p bytes
+        std::optional<Written> Read(uint64_t bytes)
         {
             read += bytes;
             while (!writes.empty() && writes.front().end < read)
             {
                 writes.pop_front();
             }
-            return writes.empty() ? std::nullopt : std::optional(writes.front().cause);
+            return writes.empty() ? std::nullopt : std::optional(writes.front());
         }
     };
 
@@ -617,6 +772,7 @@ class NetworkRecorder final : public WorkRecorder
     {
         std::map<uint32_t, int64_t> firstSent;            //!< by sequence number
         std::vector<std::pair<int64_t, int64_t>> repairs; //!< from a loss to its retransmission
+        int64_t connected{0}; //!< when it sent its first data, if within the window
     };
 
     /// @return the latest departure among the causes of a step, or the step itself; 0: none
@@ -629,23 +785,67 @@ class NetworkRecorder final : public WorkRecorder
         return step;
     }
 
-    /// Adds the time from a write until the departure of its last byte. @return the last step
-    StepId AddSendWait(StepId held, const void* sender, int64_t departure)
+    /// Tells for each link of the latest train when the train could have begun, began and ended.
+    template <typename Visitor>
+    void VisitHops(Visitor visit) const
     {
+        int64_t start = Now();
+        int64_t duration = 0; // a hop has only what it adds to that of the hops before
+        for (std::size_t i = 0; i < m_hops.size(); ++i)
+        {
+            const Hop& hop = m_hops[i];
+            start += hop.wakeUp + hop.queue;
+            duration += hop.transmission;
+            visit(i, start - hop.queue, start, start + duration);
+            start += hop.propagation;
+        }
+    }
+
+    /// Adds a wait of the last bytes of a write. While the busiest of some @p links transmits the
+    /// write's earlier bytes, the time counts as transmission. @return the last step
+    StepId AddWait(StepId held,
+                   const char* label,
+                   int64_t until,
+                   const Written& written,
+                   const std::vector<const LinkLog*>& links)
+    {
+        const int64_t since = m_graph[held].time;
+        int64_t own = 0;
+        for (const auto* link : links)
+        {
+            own = std::max(own, link->GetTime(since, until, written.first, written.end));
+        }
+        held = until - own > since ? m_graph.Add(held, Kind::QUEUE, label, until - own) : held;
+        return own > 0 ? m_graph.Add(held, Kind::TRANSMISSION, "", until) : held;
+    }
+
+    /// Adds the time from a write until the departure of its last byte. @return the last step
+    StepId AddSendWait(const Written& written,
+                       const void* sender,
+                       int64_t departure,
+                       const std::vector<const LinkLog*>& links)
+    {
+        StepId held = written.cause;
+        const auto own = m_senders.find(sender);
+        const int64_t connected = own == m_senders.end() ? 0 : own->second.connected;
         const auto add = [&](Kind kind, const char* label, int64_t until) {
             until = std::min(until, departure);
             held = until > m_graph[held].time ? m_graph.Add(held, kind, label, until) : held;
         };
-        constexpr const char* WINDOW = "TCP send buffer and window";
-        if (const auto own = m_senders.find(sender); own != m_senders.end())
+        const auto wait = [&](int64_t until) {
+            until = std::min(until, departure);
+            add(Kind::QUEUE, "wait for a connection", std::min(until, connected));
+            held = AddWait(held, "TCP send buffer and window", until, written, links);
+        };
+        if (own != m_senders.end())
         {
             for (const auto& [lost, repaired] : own->second.repairs)
             {
-                add(Kind::QUEUE, WINDOW, lost);
+                wait(lost);
                 add(Kind::RETRANSMISSION, "TCP retransmission", repaired);
             }
         }
-        add(Kind::QUEUE, WINDOW, departure);
+        wait(departure);
         return held;
     }
 
@@ -668,14 +868,46 @@ class NetworkRecorder final : public WorkRecorder
         }
     }
 
+    /// Logs that a @p port transmits a packet from now until @p end.
+    /// @return the number of the log; 0: the packet has no TCP data
+    uint32_t Log(const void* port, const Packet& packet, int64_t end)
+    {
+        // Places in the headers of PPP (2 B), IPv4 (RFC 791, 20 B) and TCP (RFC 9293).
+        constexpr std::size_t PROTOCOL = 11;
+        constexpr std::size_t ADDRESSES = 14; // the ports follow them
+        constexpr std::size_t TCP = 22;
+        constexpr std::size_t SEQUENCE = TCP + 4;
+        constexpr std::size_t LENGTH = TCP + 12;
+        std::array<uint8_t, LENGTH + 1> head{};
+        packet.CopyData(head.data(), head.size());
+        const uint32_t headers = TCP + 4 * (head[LENGTH] >> 4);
+        if (!m_graph.IsRecording() || head[PROTOCOL] != 6 || packet.GetSize() <= headers)
+        {
+            return 0;
+        }
+        const auto read = [&head](std::size_t at) {
+            return uint32_t{head[at]} << 24 | uint32_t{head[at + 1]} << 16 |
+                   uint32_t{head[at + 2]} << 8 | head[at + 3];
+        };
+        const auto [number, isNew] =
+            m_linkNumbers.try_emplace({port, read(ADDRESSES), read(ADDRESSES + 4), read(TCP)},
+                                      static_cast<uint32_t>(m_links.size()));
+        auto& log = isNew ? m_links.emplace_back() : m_links[number->second];
+        log.Add(Now(), end, read(SEQUENCE) - FIRST_SEQUENCE + packet.GetSize() - headers);
+        return number->second;
+    }
+
     void Watch(PointToPointNetDevice& port, uint32_t node, bool isEndNode)
     {
         using Sent = Ptr<const Packet>;
         DataRateValue rate;
         port.GetAttribute("DataRate", rate);
-        const auto send = [this, rate = rate.Get()](const Sent& packet) {
+        const auto send = [this, &port, rate = rate.Get()](const Sent& packet) {
             const int64_t end = Now() + rate.CalculateBytesTxTime(packet->GetSize()).GetTimeStep();
-            const StepId wait = m_graph.Add(GetTag(*packet), Kind::QUEUE, "link queue", Now());
+            const StepId held = GetTag(*packet);
+            const uint32_t log = Log(&port, *packet, end);
+            const StepId wait =
+                m_graph.Add({Now(), "link queue", held, 0, m_graph[held].node, log, Kind::QUEUE});
             SetTag(packet, m_graph.Add(wait, Kind::TRANSMISSION, "", end));
         };
         const auto receive = [this, node, isEndNode](const Sent& packet) {
@@ -695,7 +927,10 @@ class NetworkRecorder final : public WorkRecorder
         port.TraceConnectWithoutContext("PhyRxEnd", MakeSink<Sent>(receive));
     }
 
-    std::vector<Hop> m_hops; //!< of the latest train
+    std::vector<Hop> m_hops;        //!< of the latest train
+    std::deque<LinkLog> m_links{1}; //!< of the packet level; the first is not used
+    /// Places in m_links, by the link's port and the connection's addresses and TCP ports.
+    std::map<std::tuple<const void*, uint32_t, uint32_t, uint32_t>, uint32_t> m_linkNumbers;
     std::map<KeyTuple, std::deque<Packed>> m_packed;
     std::unordered_map<const void*, ConnectionEnd> m_ends;
     std::unordered_map<const void*, Sender> m_senders;
@@ -707,9 +942,9 @@ class NetworkRecorder final : public WorkRecorder
 } // namespace
 
 std::shared_ptr<CauseRecorder>
-CauseRecorder::Start(int64_t begin, int64_t end)
+CauseRecorder::Start(int64_t begin, int64_t end, CauseGraph::Id limit)
 {
-    auto recorder = std::make_shared<NetworkRecorder>(begin, end);
+    auto recorder = std::make_shared<NetworkRecorder>(begin, end, limit);
     recorder->Activate(true);
     Simulator::ScheduleDestroy([recorder] { recorder->Activate(false); });
     return recorder;

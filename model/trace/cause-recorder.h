@@ -28,7 +28,8 @@ class CauseRecorder : public CauseObserver
 {
   public:
     /// Call it before the nodes are made. @param begin, end of the window [steps of Time]
-    static std::shared_ptr<CauseRecorder> Start(int64_t begin, int64_t end);
+    /// @param limit of the graph's steps
+    static std::shared_ptr<CauseRecorder> Start(int64_t begin, int64_t end, CauseGraph::Id limit);
 
     virtual void AddHost(const void* host, uint32_t node) = 0; //!< on which the node computes
     virtual void WatchLinks() = 0; //!< of the packet level, once they are all there

@@ -19,6 +19,8 @@ import pytest
 import yaml
 from iotledger import cli
 from iotledger._base.places import PROFILES
+from iotledger._results import report, summary
+from iotledger._trace import repeat
 
 FIDELITIES = pytest.mark.parametrize("fidelity", ["message", "packet"])
 NS = 1.5e-9
@@ -192,6 +194,143 @@ def test_a_transaction_that_meets_the_crash_of_the_leader_shows_it():
     assert path.faults.query("name == 'crash'")[["node", "start_s"]].values.tolist() == [[leader, time]]
     assert f"crash of {leader}" in str(path)
     assert path.spans["duration_s"].sum() == pytest.approx(rows["latency_s"].max(), abs=NS)
+
+
+@FIDELITIES
+@pytest.mark.parametrize("size, transport", [(12_000, "tcp"), (100_000, "tcp"), (100_000, "tls")])
+def test_a_large_message_on_an_idle_link_waits_for_its_own_transmission(fidelity, size, transport):
+    scenario = telemetry(fidelity, {"delay": "1ms"}, {"payload": f"{size}B", "interval": "3s"})
+    path = il.trace(il.run(il.Scenario.of(scenario).set("network.transport", transport)), "telemetry:1")
+
+    assert total(path, kind="transmission", node="publisher1") == pytest.approx(8 * size / 1e6, rel=0.08)
+    assert total(path, kind="queue", node="publisher1") < 0.02 * path.latency_s
+    assert "Largest part: transmission" in str(path)
+
+
+def test_the_packets_of_an_earlier_message_are_a_queue():
+    async def burst(node):
+        await node.connected()
+        for sent in [node.publish("t", size=size, qos=1) for size in (8000, 3000)]:
+            await sent
+
+    scenario = {"network": {**telemetry("packet")["network"]}, "devices": {"duration": "5s", "a": {"program": burst}}}
+    path = il.trace(il.run(scenario), scenario=scenario)
+
+    assert total(path, name="link queue", link="a1") == pytest.approx(8 * 8000 / 1e6, abs=0.012)  # one packet
+    assert total(path, kind="transmission", node="a1", link="a1") == pytest.approx(8 * 3000 / 1e6, abs=0.012)
+
+
+@FIDELITIES
+def test_the_first_call_waits_for_its_connection(fidelity):
+    result = il.run(il.Scenario.of(ledger(fidelity, 1, 2)).set("workload.clients", 1))
+
+    path = il.trace(result, "transactions:0")  # its gateway has not called this orderer yet
+
+    assert total(path, name="wait for a connection") == pytest.approx(2 * 0.004, abs=5e-4)  # TCP's handshake, HTTP/2's
+    assert total(path, name="gRPC send queue and flow control") < 0.001
+
+
+@pytest.fixture(scope="module", name="requests")
+def requests_through_a_queue():
+    return il.run({"network": {"fidelity": "message", "link": {"rate": "20Mbps", "delay": "5ms"}},
+                   "fabric": {"BatchTimeout": "100ms"}, "storage": {"queue": {"brokers": 1, "replicas": 1}},
+                   "platform": {"duration": "6s", "providers": {"count": 1, "services": "map"},
+                                "applications": {"count": 1, "service": "map", "interval": "5s", "payload": "10KB",
+                                                 "data": "queue"}}})
+
+
+def test_the_name_of_a_grpc_call_stays_off_other_traffic(requests):
+    spans = il.trace(requests, table="requests").spans
+
+    is_queued = spans["node"].str.match("queue|kafka") | spans["peer"].str.match("queue|kafka")
+    assert is_queued.any() and set(spans.loc[is_queued, "subject"]) == {""}
+    assert "Evaluate response" in set(spans.loc[spans["kind"] == "propagation", "subject"])
+
+
+def test_attacks_without_an_event_at_their_begin_are_faults():
+    result = il.run({"network": {"fidelity": "message"}, "crypto": {"execution": "modelled"},
+                     "keyVerification": {"devices": 3, "rounds": 1},
+                     "faults": [{"type": "flood", "message": "data", "rate": 10, "at": "1ms", "until": "1min"},
+                                {"type": "replay", "message": "data", "at": "1h"},
+                                {"type": "sybil", "devices": 1, "at": "2ms"},
+                                {"type": "replay", "message": "data", "at": "3ms", "until": "30s"}]})
+
+    path = il.trace(result, f"operations:{result.operations['latency_s'].where(lambda own: own < 30).idxmax()}")
+
+    assert sorted(path.faults.fillna(-1).values.tolist()) == [
+        ["flood", "attacker1", 0.001, 60], ["replay", "attacker4", 0.003, 30], ["sybil", "attacker3", 0.002, -1]]
+
+
+def test_an_operation_during_which_too_much_happens_is_refused(monkeypatch):
+    result = il.run(telemetry("message", publishers={"count": 20, "interval": "100ms"},
+                              faults=[{"type": "link-down", "node": "publisher1", "at": "3s", "until": "4s"}]))
+    monkeypatch.setattr(repeat, "MOST_STEPS", 1000)
+
+    with pytest.raises(ValueError, match=r"^telemetry:\d+: expected at most 1,000 steps [^\n]*$"):
+        il.trace(result)
+    assert il.trace(result, "telemetry:0").latency_s == result.telemetry.loc[0, "latency_s"]
+
+
+def test_a_run_on_several_cores_is_repeated_only_once(tmp_path, monkeypatch):
+    il.run(telemetry("message"), out=tmp_path)
+    facts = json.loads((tmp_path / "manifest.json").read_text(encoding="utf-8"))
+    facts["scenario"]["network"]["link"]["delay"] = "11ms"  # so that its times differ
+    (tmp_path / "manifest.json").write_text(json.dumps({**facts, "partitions": 2}), encoding="utf-8")
+    sessions, session = [], repeat.Session
+    monkeypatch.setattr(repeat, "Session", lambda *given: sessions.append(given) or session(*given))
+
+    with pytest.raises(ValueError, match="without --cores"):
+        il.trace(tmp_path)
+    assert len(sessions) == 1
+
+
+def test_perfetto_reads_each_span_to_the_nanosecond(requests, tmp_path):
+    """Its importer truncates microseconds times 1000, and drops a span that overlaps another of its thread."""
+    path = il.trace(requests, table="requests")
+
+    whole = json.loads(path.write(tmp_path)[2].read_text(encoding="utf-8"))
+
+    events = whole["traceEvents"]
+    assert "displayTimeUnit" not in whole  # some versions take it for the unit of `ts`
+    spans = [(event["tid"], int(event["ts"] * 1000), int(event["dur"] * 1000))
+             for event in events if event["ph"] == "X"][1:]
+    assert [length for _, _, length in spans] == [round(time * 1e9) for time in path.spans["duration_s"]]
+    assert [begin for _, begin, _ in spans[1:]] == [begin + length for _, begin, length in spans[:-1]]
+    named = [(event["tid"], event["pid"]) for event in events if event["name"] == "thread_name"]
+    assert len(dict(named)) == len(named) and set(named) == {(event["tid"], event["pid"]) for event in events}
+    for flow in (event for event in events if event["ph"] in "sf"):
+        assert any(tid == flow["tid"] and 0 <= int(flow["ts"] * 1000) - begin < length for tid, begin, length in spans)
+
+
+@pytest.mark.parametrize("make", [il.run, il.sweep])
+def test_a_new_result_removes_the_traces_of_the_old_one_but_not_the_users_files(tmp_path, make):
+    more = {"jobs": 1} if make is il.sweep else {}
+    make(telemetry("message"), out=tmp_path, **more)
+    traces = tmp_path / "traces"
+    il.trace(tmp_path, "telemetry:1").write(traces)
+    page, picture, _ = il.trace(tmp_path, "telemetry:2").write(traces)
+    picture.write_text(picture.read_text(encoding="utf-8").replace("broker", "Broker"), encoding="utf-8")
+    shutil.copy(page, traces / "telemetry-3.html")
+    (traces / "telemetry-4.json").write_text("{}", encoding="utf-8")
+
+    make(telemetry("message", {"delay": "30ms"}), out=tmp_path, replace=True, **more)
+
+    assert sorted(os.listdir(traces)) == ["telemetry-2.svg", "telemetry-3.html", "telemetry-4.json"]
+
+
+def check_commands_of_report(result, names):
+    tables = result._tables()
+    chapters = report.page(tables, summary.summarise(tables), 1, "")["chapters"]
+    commands = [section.tables[0].rows[0][-1] for _, sections in chapters for section in sections
+                if section.heading.startswith("Slowest ")]
+    for name in names:
+        rows = getattr(result, name).query("outcome == 'ok'")
+        assert f"iot-ledger trace . --id {name}:{rows['latency_s'].idxmax()}" in commands
+
+
+def test_the_report_has_the_command_for_the_slowest_rows_of_each_table(study, requests):
+    check_commands_of_report(il.Result(study), ["deliveries", "publishes"])
+    check_commands_of_report(requests, ["requests"])
 
 
 def contents(folder):

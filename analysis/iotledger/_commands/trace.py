@@ -11,8 +11,6 @@ from .arguments import Commands, to_count, to_path
 from .common import simulator
 from .errors import DONE, BadInput, one_line, refuse, unwritable
 
-FOLDER = "traces"  # in that of the result
-
 
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
@@ -26,7 +24,7 @@ def add_parser(commands: Commands) -> None:
     trace.add_argument("--point", metavar="N", type=to_count, help="take the slowest row of this point of a sweep")
     trace.add_argument("--run", metavar="N", type=to_count, help="take the slowest row of this repetition")
     trace.add_argument("--out", metavar="DIR", type=to_path,
-                       help=f"folder for the page, the SVG and the JSON (default: RESULTS/{FOLDER})")
+                       help="folder for the page, the SVG and the JSON (default: RESULTS/traces)")
     trace.set_defaults(command=execute)
 
 
@@ -34,6 +32,7 @@ def execute(options: argparse.Namespace) -> int:
     """Executes the command. @return the exit code"""
     simulator()
     from .._base.blame import is_blamed
+    from .._store.trace_files import FOLDER
     from .._trace.critical_path import trace
 
     try:

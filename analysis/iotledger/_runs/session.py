@@ -70,14 +70,16 @@ class Session:
             self._load(pickled)
             self.run.start()
 
-    def follow(self, begin: int, end: int, source: str, target: str, begin_name: str, end_name: str) -> list[Any]:
+    def follow(self, begin: int, end: int, source: str, target: str, begin_name: str, end_name: str,
+               limit: int) -> Any:
         """Instead of `start`: simulates until an operation has ended. @return the steps of its critical path
 
         The arguments are the fields of a TracedOperation, with times in nanoseconds and nodes by their names.
+        If more than `limit` steps happen while it lasts, the run stops there, and the result is None.
         """
         with self._working():
             self._load(b"")
-            return self.run.follow(begin, end, source, target, begin_name, end_name)
+            return self.run.follow(begin, end, source, target, begin_name, end_name, limit)
 
     def _load(self, pickled: bytes) -> None:
         if self._code:

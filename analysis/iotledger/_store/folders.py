@@ -19,7 +19,7 @@ import yaml
 
 from .._base.points import ASKING_LINES, yaml_text
 from .._base.traces import Traces
-from . import manifest, relocation, stored
+from . import manifest, relocation, stored, trace_files
 from .inputs import RECORDING, Inputs
 from .mentions import json_text
 from .stored import Difference, Pairs
@@ -143,10 +143,11 @@ def _text(value: Any) -> str:
 
 
 def remove_listed(folder: Path, keep: str = "") -> None:
-    """Removes the files that a folder's manifest lists, and the manifest first: it is no result then.
+    """Removes a folder's traces and the files that its manifest lists, the manifest first: it is no result then.
 
     @param keep name of one that stays
     """
+    trace_files.remove(folder)
     with contextlib.suppress(manifest.ResultError):
         names = [name for name in manifest.load(folder)["files"] if name != keep]
         (folder / manifest.NAME).unlink()

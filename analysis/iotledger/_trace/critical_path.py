@@ -10,9 +10,10 @@ from pathlib import Path
 
 import pandas as pd
 
-from .._base.points import yaml_text
+from .._base.points import yaml_text, yaml_value
 from .._results.result import Result
 from .._runs.scenario import ScenarioLike
+from .._store import trace_files
 from . import faults, page, picture, repeat, rows, spans, terminal, trace_events
 from .story import Story
 
@@ -46,12 +47,13 @@ class CriticalPath:
     def write(self, folder: str | os.PathLike[str]) -> list[Path]:
         """Writes the page, the SVG and the JSON for Perfetto into a folder, and returns their paths in this order."""
         stem = self.id.replace(":", "-")
-        texts = {"html": page.page_of(self._story, stem), "svg": picture.svg_of(self._story),
+        seal = f"<!-- {trace_files.BLANK} -->\n"
+        texts = {"html": page.page_of(self._story, stem) + seal, "svg": picture.svg_of(self._story) + seal,
                  "json": trace_events.json_of(self._story)}
         Path(folder).mkdir(parents=True, exist_ok=True)
         paths = [Path(folder, f"{stem}.{ending}") for ending in texts]
         for path, text in zip(paths, texts.values()):
-            path.write_text(text, encoding="utf-8", errors="replace")
+            trace_files.write(path, text)
         return paths
 
     def __str__(self) -> str:
@@ -83,16 +85,19 @@ def trace(result: Result | str | os.PathLike[str], id: str | None = None, *, tab
 
     Raises:
         FileNotFoundError: The folder has no result.
-        ValueError: There is no such row, the row has no latency, or the repeated run does not reproduce it.
+        ValueError: There is no such row, the row has no latency, the repeated run does not reproduce it, or too much
+            happens while the operation lasts.
     """
     if id is not None and (table, point, run) != (None, None, None):
         raise ValueError("expected either the id of a row, or a table, point or run of which to take the slowest")
     result = result if isinstance(result, Result) else Result(result)
     tables = result._tables()
     row = rows.slowest(tables, table, point, run) if id is None else rows.by_id(tables, id)
-    path = spans.of_steps(repeat.steps_of(result, row, scenario), row.source)
+    folder, repeated = repeat.run_of(result, row, scenario)
+    path = spans.of_steps(repeat.steps_of(row, folder, repeated), row.source)
+    planned = yaml_value(repeated.to_yaml()).get("faults") or []
     values = [f"{name} {value}" for name, value in zip(tables.names, tables.values[row.point])]
     name = result.manifest["scenario"].get("name", "the scenario")
     setting = ", ".join([name if isinstance(name, str) else yaml_text(name), *values, f"run {row.run}"])
     nodes = {node for span in path for node in (span.node, span.peer)}
-    return CriticalPath(Story(row, setting, path, faults.met_by(tables, row, nodes)))
+    return CriticalPath(Story(row, setting, path, faults.met_by(tables, row, nodes, planned)))

@@ -1,18 +1,23 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The faults that were in effect during an operation, from the events of its run."""
+"""The faults that were in effect during an operation, from the events of its run and from its scenario."""
 
 from __future__ import annotations
 
-from typing import Collection, NamedTuple
+from typing import Any, Collection, Iterator, Mapping, NamedTuple, Sequence
 
+from .. import _core
 from .._base.described import FAULTS
+from .._subjects.events import LOAD_BEGAN
 from .._subjects.tables import Tables
 from .rows import Row, nanoseconds
 
 ENDED_BY = {"crash": "restart", **{name: f"{name}-ended" for name in ("compromise", "forge-endorsement", "link-down",
                                                                       "replay")}}
+UNENDED = ("alter-data", "replay-token")  # they last, but no event tells their end
+# Attacks on key verification from nodes of their own, as in Fault::HasAttacker. No event tells their begin.
+OF_ATTACKERS = ("flood", "replay", "revoked-certificate", "sybil")
 LOST, RESTORED = "connection-lost", "connection-restored"
 ELECTED = "leader-elected"  # no fault, but often what the operation waited for
 
@@ -26,15 +31,16 @@ class Fault(NamedTuple):
     end: int | None  # none: it lasted until the end of the run
 
 
-def met_by(tables: Tables, row: Row, nodes: Collection[str]) -> list[Fault]:
+def met_by(tables: Tables, row: Row, nodes: Collection[str], planned: Sequence[Mapping[str, Any]]) -> list[Fault]:
     """Those on the path first. A fault that is over counts while a node of the path is still disconnected.
 
-    @param nodes of the path
+    @param nodes of the path @param planned the scenario's `faults`, resolved
     """
-    found: list[Fault] = []
+    found = list(_of_attackers(planned))
+    origin = 0  # from which the times of the faults of nodes count
     lasting: dict[tuple[str, str], int] = {}  # places in `found`, by the event that ends it and the node
     lost: dict[str, int] = {}
-    names = {*FAULTS, *ENDED_BY.values(), LOST, RESTORED, ELECTED}
+    names = {*FAULTS, *ENDED_BY.values(), LOST, RESTORED, ELECTED, LOAD_BEGAN}
     for rows in tables.pieces("events", ["time_s", "node", "event"]) if "events" in tables else ():
         own = rows[(rows["point"] == row.point) & (rows["run"] == row.run) & rows["event"].isin(names)]
         for time, node, event in zip(map(nanoseconds, own["time_s"]), own["node"], own["event"]):
@@ -48,8 +54,27 @@ def met_by(tables: Tables, row: Row, nodes: Collection[str]) -> list[Fault]:
             elif event in ENDED_BY and (ENDED_BY[event], node) not in lasting:
                 lasting[ENDED_BY[event], node] = len(found)
                 found.append(Fault(event, node, time, None))
+            elif event == LOAD_BEGAN:
+                origin = time
+            elif event in UNENDED:
+                ends = [_time(own, "until") for own in planned
+                        if own["type"] == event and origin + _time(own, "at") == time]
+                found.append(Fault(event, node, time, origin + max(ends) if ends and all(ends) else None))
             elif event == ELECTED or event in FAULTS and event not in ENDED_BY:
                 found.append(Fault(event, node, time, time))
     since = min(lost.values(), default=row.begin)
     met = [fault for fault in found if fault.begin <= row.end and (fault.end is None or fault.end >= since)]
     return sorted(met, key=lambda fault: (fault.node not in nodes, fault.begin))
+
+
+def _of_attackers(planned: Sequence[Mapping[str, Any]]) -> Iterator[Fault]:
+    attacks = [own for own in planned if own["type"] in OF_ATTACKERS and not own.get("node")]
+    for number, own in enumerate(attacks, 1):
+        begin = _time(own, "at")
+        end = begin if own["type"] == "revoked-certificate" else _time(own, "until") or None
+        yield Fault(own["type"], f"attacker{number}", begin, end)
+
+
+def _time(fault: Mapping[str, Any], field: str) -> int:
+    """[ns]; 0 if it is not set"""
+    return round(1e9 * (_core.seconds(str(fault.get(field, ""))) or 0))

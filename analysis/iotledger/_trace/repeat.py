@@ -22,15 +22,18 @@ from .._subjects.tables import Tables
 from .rows import Row
 from .spans import Step
 
+MOST_STEPS = 25_000_000  # of the graph of causes, in all nodes, while the operation lasts; it bounds the memory
 
-def steps_of(result: Result, row: Row, given: ScenarioLike | None) -> list[Step]:
-    """The critical path of a row. @param given has the objects of a script
 
-    @throws ValueError if the run cannot be repeated, or comes to another result
+def steps_of(row: Row, folder: Path, scenario: Scenario) -> list[Step]:
+    """The critical path of a row. @param folder, scenario of its run
+
+    @throws ValueError if the run cannot be repeated, or comes to another result, or has more than MOST_STEPS
     """
-    folder, scenario = _run_of(result, row, Scenario.of(given) if given is not None else None)
-    # A run that stops after the operation has most rows as the whole run has them, but not all.
-    for is_whole in (False, True):
+    doubt = _doubt(folder, scenario)
+    # A run that stops after the operation has most rows as the whole run has them, but not all. Where the times are
+    # likely to differ, only the whole run can tell.
+    for is_whole in (True,) if doubt else (False, True):
         with tempfile.TemporaryDirectory(prefix="iot-ledger-") as name:
             try:
                 steps = _repeat(scenario, row, Path(name), is_whole)
@@ -38,12 +41,14 @@ def steps_of(result: Result, row: Row, given: ScenarioLike | None) -> list[Step]
                 continue
             if row.is_in(Tables(Path(name))):
                 return steps
-    raise ValueError(f"{result.folder}: expected the repeated run to reproduce {row.id}, but it does not: "
-                     f"{_explain(folder, scenario)}")
+    raise ValueError(f"{folder}: expected the repeated run to reproduce {row.id}, but it does not: " + (
+        doubt or "a profile or a plug-in has changed, a plug-in is not deterministic, or a script changed the run "
+        "while it went on"))
 
 
-def _run_of(result: Result, row: Row, given: Scenario | None) -> tuple[Path, Scenario]:
-    """The folder and the scenario of a row's run."""
+def run_of(result: Result, row: Row, script: ScenarioLike | None) -> tuple[Path, Scenario]:
+    """The folder and the scenario of a row's run. @param script has the objects of a script"""
+    given = None if script is None else Scenario.of(script)
     folder = result.folder.absolute()
     for point in result.manifest.get("points", ()):
         if point["point"] == row.point:
@@ -61,7 +66,11 @@ def _repeat(scenario: Scenario, row: Row, folder: Path, is_whole: bool) -> list[
     session = Session(scenario.core, row.run, folder, Traces().arguments(), scenario.objects)
     try:
         with open(os.devnull, "w", encoding="utf-8") as nowhere, contextlib.redirect_stdout(nowhere):
-            steps: list[Step] = session.follow(row.begin, row.end, row.source, row.target, *row.marks)
+            steps: list[Step] | None = session.follow(row.begin, row.end, row.source, row.target, *row.marks,
+                                                      MOST_STEPS)
+            if steps is None:
+                raise ValueError(f"{row.id}: expected at most {MOST_STEPS:,} steps in all nodes while it lasts, got "
+                                 "more; trace a shorter operation, or a run with less traffic")
             while is_whole and session.advance():
                 pass
             session.finish()
@@ -70,8 +79,8 @@ def _repeat(scenario: Scenario, row: Row, folder: Path, is_whole: bool) -> list[
         session.close()
 
 
-def _explain(folder: Path, scenario: Scenario) -> str:
-    """The likeliest reason for which the run in a folder is not reproduced, and the cure."""
+def _doubt(folder: Path, scenario: Scenario) -> str:
+    """A reason to expect that the run in a folder is not reproduced, and the cure; empty if none is known."""
     facts = manifest.load(folder)
     if "partitions" in facts:
         return "it was divided among cores, which changes its times; run the scenario without --cores"
@@ -79,5 +88,4 @@ def _explain(folder: Path, scenario: Scenario) -> str:
         return "another build of the program made it; run the scenario again"
     if scenario.has("serve"):
         return "real programs took part in it; replay its recording with `run`, and trace that result"
-    return ("a profile or a plug-in has changed, a plug-in is not deterministic, or a script changed the run while "
-            "it went on")
+    return ""

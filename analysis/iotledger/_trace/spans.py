@@ -59,6 +59,8 @@ def of_steps(steps: Sequence[Step], source: str) -> list[Span]:
     spans: list[Span] = []
     node, subject, size = source, "", 0
     passage: list[Span] | None = None  # since a departure
+    is_leaving = False  # whether the subject is a message that has yet to leave
+    is_message = False  # whether it is a message at all
     for begin, end, number, label, at, carried, behind in steps:
         kind = (*KINDS, *MARKS)[number]
         if kind == "arrival":
@@ -67,10 +69,18 @@ def of_steps(steps: Sequence[Step], source: str) -> list[Span]:
         elif kind == "departure":
             spans += passage or []
             passage, node, size = [], at or node, carried
+            if not is_leaving:  # another message leaves, which has no name
+                subject = ""
+                _unname_sending(spans)
+            is_leaving = False
         elif passage is None:
             node = at or node
         if kind in ("subject", "begin", "end"):
             subject = label if kind == "subject" else ""
+            is_leaving = is_message = kind == "subject" and carried > 0
+        elif end > begin and passage is None and not is_leaving and (
+                kind == "timer" and is_message or kind == "queue" and not label):
+            subject = ""  # what follows a timer, or a wait for other work, is another matter
         elif kind == "join" and spans:  # the wait for a batch is no part of the request that brought it
             spans[-1] = spans[-1]._replace(subject="")
         if kind in MARKS and end == begin:
@@ -80,6 +90,15 @@ def of_steps(steps: Sequence[Step], source: str) -> list[Span]:
                     behind=_add_up(behind))
         (spans if passage is None else passage).append(span)
     return [span for span in [*spans, *(passage or [])] if span.duration]
+
+
+def _unname_sending(spans: list[Span]) -> None:
+    """Takes the subject from the last spans, in which a message has waited to leave its node."""
+    for place in reversed(range(len(spans))):
+        span = spans[place]
+        if span.peer or span.duration and span.kind in ("computation", "disk"):
+            break
+        spans[place] = span._replace(subject="")
 
 
 def _on_links(passage: Sequence[Span], receiver: str, size: int) -> Iterator[Span]:

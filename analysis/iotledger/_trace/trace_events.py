@@ -6,6 +6,10 @@
 Source: Perfetto, docs/getting-started/other-formats.md, "Chrome JSON format". Times are microseconds. Complete events
 (X) of a thread must nest, so each node is a process, and each fault has a thread of its own. Flow events (s, f) draw
 the arrows from node to node.
+
+Source also: Perfetto, src/trace_processor/importers/json. It knows a thread by its number alone, binds a flow event to
+the span that is open on its thread, and drops a span that overlaps another. Some of its versions take `displayTimeUnit`
+for the unit of all times, so that key is left out.
 """
 
 from __future__ import annotations
@@ -13,6 +17,7 @@ from __future__ import annotations
 import json
 from typing import Any
 
+from .._store.trace_files import BLANK
 from .story import Story
 
 
@@ -35,8 +40,8 @@ def json_of(story: Story) -> str:
         return ids
 
     def add(name: str, kind: str, ids: dict[str, int], begin: int, end: int, details: dict[str, Any]) -> None:
-        timing = {"ph": "X", "dur": (end - begin) / 1000} if end > begin else {"ph": "I", "s": "t"}
-        events.append({"name": name, "cat": kind, **ids, "ts": (begin - row.begin) / 1000, **timing,
+        timing = {"ph": "X", "dur": _microseconds(end - begin)} if end > begin else {"ph": "i", "s": "t"}
+        events.append({"ts": _microseconds(begin - row.begin), **timing, "name": name, "cat": kind, **ids,
                        "args": {key: value for key, value in details.items() if value}})
 
     add(story.heading, "operation", track(row.id, "latency"), row.begin, row.end, dict(row.cells))
@@ -48,13 +53,18 @@ def json_of(story: Story) -> str:
              "ended_after_ns": dict(span.behind[:10])})
         middle = (span.begin + span.end) // 2
         if before and before[0] != ids:
-            for phase, (where, time) in (("s", before), ("f", (ids, middle))):
-                events.append({"name": "next", "cat": "flow", "ph": phase, "bp": "e", "id": number, **where,
-                               "ts": (time - row.begin) / 1000})
+            for phase, (where, time) in (({"ph": "s"}, before), ({"ph": "f", "bp": "e"}, (ids, middle))):
+                events.append({"ts": _microseconds(time - row.begin), **phase, "name": "next", "cat": "flow",
+                               "id": number, **where})
         before = ids, middle
     for fault in story.faults:
         begin = max(fault.begin, row.begin)
         end = max(begin, row.end if fault.end is None else min(fault.end, row.end))
         add(fault.name, "fault", track(fault.node, fault.name), begin, end,
             {"begin_s": fault.begin / 1e9, "end_s": fault.end and fault.end / 1e9})
-    return json.dumps({"traceEvents": events, "displayTimeUnit": "ns", "otherData": {"row": story.origin}}) + "\n"
+    return json.dumps({"traceEvents": events, "otherData": {"row": story.origin, "writer": BLANK}}) + "\n"
+
+
+def _microseconds(nanoseconds: int) -> float:
+    """A picosecond more: Perfetto truncates to nanoseconds, and 1.001 * 1000 is less than 1001."""
+    return (1000 * nanoseconds + 1) / 1e6

@@ -293,6 +293,14 @@ GrpcClient::HandleReady()
     {
         if (!stream->HasEnded() && m_connection)
         {
+            if (auto* causes = CauseObserver::Get())
+            {
+                const uint32_t ready = causes->GetCause();
+                causes->Resume({PeekPointer(stream)},
+                               CauseObserver::Kind::QUEUE,
+                               "wait for a connection");
+                causes->SetCause(ready);
+            }
             Start(stream);
         }
     }
