@@ -112,9 +112,31 @@ def test_the_picture_has_sites_and_stays_small_with_many_groups(tmp_path):
     (tmp_path / "resources.csv").write_text("run,time_s,node,role\n1,1,<ga>1,<ga>\n1,1,b1,b\n", encoding="utf-8")
     few = network.describe(Tables(tmp_path), {"network": sites})
 
-    assert many.picture.count("<g class='node") == 2 * network_picture.MOST_ROWS and "4 more roles" in many.caption
+    assert many.picture.count("<g class='node") == network_picture.MOST_ROWS and "1 more role" in many.caption
     assert re.findall("class=site[^>]*>([^<]+)", few.picture) == ["north", "south"]
     assert "<ga>" not in few.picture and "1 &lt;ga&gt;" in few.picture
+
+
+def test_the_picture_keeps_three_sites_with_their_organizations_and_devices_on_the_left(tmp_path):
+    countries = {"de": "Germany", "fr": "France", "pl": "Poland"}
+    nodes = [("broker", "broker"), ("backend1", "backend"), ("client1", "client")]
+    scenario = {"devices": {}, "fabric": {"organizations": []}, "network": {"topology": {"type": "sites", "sites": []}}}
+    for number, (group, country) in enumerate(countries.items(), 1):
+        own = [(f"{group}1", group), (f"orderer{number}", "orderer"), (f"peer1.org{number}", "peer")]
+        nodes += own
+        scenario["devices"][group] = {"organization": f"Org{number}"}
+        scenario["fabric"]["organizations"].append({"name": f"Org{number}"})
+        scenario["network"]["topology"]["sites"].append({"name": country, "nodes": [node for node, _ in own]})
+    (tmp_path / "resources.csv").write_text(
+        "run,time_s,node,role\n" + "".join(f"1,1,{node},{role}\n" for node, role in nodes), encoding="utf-8")
+
+    picture = str(network.describe(Tables(tmp_path), scenario).picture)
+
+    assert re.findall("class=site[^>]*>([^<]+)", picture) == list(countries.values())
+    assert picture.count("class=hub") == 3
+    assert all(f"{name} of Org3" in picture.partition("Poland")[2] for name in ("1 × pl", "1 peer"))
+    assert set(re.findall(r"class='node (\w+)' transform='translate\((\d+)", picture)) == {
+        ("device", str(network_picture.LEFT)), ("server", str(network_picture.RIGHT))}
 
 
 @pytest.mark.parametrize("values, labels", [

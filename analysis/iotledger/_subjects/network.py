@@ -19,7 +19,7 @@ from .._base.described import FAULTS
 from .._base.points import Point, parse_quantity, yaml_value
 from .._base.text import noun, percent, scale_for
 from .._figures import network_picture
-from .._figures.network_picture import LINK_LETTERS, MOST_ROWS, Group
+from .._figures.network_picture import LINK_LETTERS, Group
 from .._figures.report_page import Network
 from .resources import BESIDE_NODES, DEVICE
 
@@ -43,7 +43,9 @@ def describe(tables: Tables, scenario: Tree, heading: str = "Simulated network")
         return None
     variants = _variants(tables, scenario)
     names = pd.Series(nodes["node"].unique())
-    site, entries = pd.Series("", names.index), pd.Series("", names.index)
+    sites = [str(entry.get("name", "")) for entry in _sites(variants[0])] or [""]
+    site = pd.Series(sites[0], names.index)  # where the nodes are that the program adds by itself
+    entries = pd.Series("", names.index)
     for entry in reversed(_sites(variants[0])):  # the first that matches
         site = site.mask(_matches(names, entry.get("nodes")), str(entry.get("name", "")))
     chosen = {tuple(_listed(entry.get("nodes"))): None
@@ -55,11 +57,13 @@ def describe(tables: Tables, scenario: Tree, heading: str = "Simulated network")
     for by in (["role", "site", "entries"], ["role", "site"], ["role"]):  # as much detail as there is room for
         groups = [_group(tables, own, variants, "site" in by)
                   for _, own in nodes.groupby(by[0] if len(by) == 1 else by)]
-        if network_picture.count_rows(groups) <= MOST_ROWS:
+        if network_picture.fits(groups):
             break
-    more = len(groups[2 * MOST_ROWS:])
+    shown = network_picture.first_rows(groups) if "site" not in by else sorted(
+        groups, key=lambda group: sites.index(group.site))
+    more = len(groups) - len(shown)
     caption = ", ".join(filter(None, [*_settings(variants), f"{more} more {noun(more, 'roles')}" * bool(more)]))
-    return Network(heading, network_picture.draw(groups[:2 * MOST_ROWS]), caption, _faults(variants))
+    return Network(heading, network_picture.draw(shown), caption, _faults(variants))
 
 
 def _variants(tables: Tables, scenario: Tree) -> list[Tree]:
@@ -117,7 +121,23 @@ def _group(tables: Tables, nodes: pd.DataFrame, variants: Sequence[Tree], has_si
     faulty = tables.events.loc[tables.events["event"].isin(FAULTS), "node"]
     return Group(name, _tell_link(links), role in SERVERS and not is_own, most > 1,
                  all(link.get("profile", "none") != "none" for link in links),
-                 bool(len(faulty) and nodes["node"].isin(faulty).any()), nodes["site"].iloc[0] if has_site else "")
+                 bool(len(faulty) and nodes["node"].isin(faulty).any()), nodes["site"].iloc[0] if has_site else "",
+                 _organization(nodes, variants[0]))
+
+
+def _organization(nodes: pd.DataFrame, scenario: Tree) -> str:
+    """That of some peers, or the one that a group of devices names; of several, their number."""
+    role = nodes["role"].iloc[0]
+    if role != "peer":
+        group = (scenario.get("devices") or {}).get(role)
+        return str(group.get("organization", "")) if isinstance(group, dict) else ""
+    domains = nodes["node"].astype(str).str.partition(".")[2]
+    if domains.nunique() > 1:
+        counts = domains.groupby(nodes["point"]).nunique()
+        return f"{counts.min()}{f' to {counts.max()}' * int(counts.min() < counts.max())} orgs"
+    listed = (scenario.get("fabric") or {}).get("organizations")
+    names = [str(own["name"]) for own in listed if isinstance(own, dict)] if isinstance(listed, list) else []
+    return next((name for name in names if name.lower() == domains.iloc[0]), str(domains.iloc[0]))
 
 
 def _link(scenario: Tree, node: str, is_on_trunk: bool) -> Tree:
