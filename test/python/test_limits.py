@@ -242,3 +242,15 @@ def test_bad_input_is_one_line(folder, key, condition, words):
     _, said, code = command("find", "plant.yaml", key, "--while", condition, cwd=folder)
 
     assert code == 2 and said.count("\n") == 1 and words in said, said
+
+
+def test_a_remedy_does_not_help_if_another_link_is_as_full():
+    # The broker's link and the subscriber's have the same rate, and carry the same messages.
+    scenario = {"network": {"fidelity": "message", "trunk": {"rate": "200kbps"}},
+                "traffic": {"duration": "20s", "publishers": {"count": 10, "interval": "1s", "payload": "1KB"}}}
+
+    limit = il.find(scenario, COUNT, "p95 latency < 1s", jobs=1)
+
+    assert limit.raised == limit.value and "would move" not in str(limit)
+    assert "would not help: the link" in str(limit) and "saturates next" in str(limit)
+    assert all(node in str(limit).splitlines()[-1] for node in ("broker", "subscriber1"))

@@ -250,11 +250,8 @@ class Search:
         outlook = self._foretell(best) if best and not over else []
         raised = None
         if best and cause.remedy and not limit_cause.changes_key(cause, self.key.name):
-            factor, then = limit_cause.next_full(cause, best.outcome)
-            raised = float(f"{self._load(self._load(best.value) * factor):.2g}")
-            raised = max(round(raised), 1) if self.key.is_whole else raised
-            then = then and f"; the next bottleneck is {then}"
-            outlook.append(f"{cause.remedy} would move the limit to about {self.key.write(raised)}{then}")
+            raised, effect = self._estimate_remedy(cause, best)
+            outlook.append(f"{cause.remedy} {effect}")
         if best:
             sweeps.execute(best.plan, replace=True)  # its run is there: this makes the report
         is_confirmed = bool(best and self._verdicts[best.value].is_as_written)
@@ -286,6 +283,16 @@ class Search:
         except ValueError as error:
             why = f"The unmodified scenario rejects this value ({error})"
         return f"not confirmed: {value} was run only with {runs}{missed and f', which may miss {missed}'}. {why}"
+
+    def _estimate_remedy(self, cause: limit_cause.Cause, best: Trial) -> tuple[float, str]:
+        """The limit with twice as much of the bottleneck, and that in words."""
+        factor, then = limit_cause.next_full(cause, best.outcome)
+        raised = float(f"{self._load(self._load(best.value) * factor):.2g}")
+        raised = max(round(raised), 1) if self.key.is_whole else raised
+        if factor <= limit_search.CLOSE or self._load(raised) <= self._load(best.value):  # too near to tell
+            return best.value, f"would not help{then and f': {then} saturates next, at about the same load'}"
+        then = then and f"; the next bottleneck is {then}"
+        return raised, f"would move the limit to about {self.key.write(raised)}{then}"
 
     def _foretell(self, last: Trial) -> list[str]:
         """What would be full first beyond the last trial: of what has grown since the one before, the fullest."""
