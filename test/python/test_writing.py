@@ -17,7 +17,8 @@ import yaml
 from iotledger import cli
 from iotledger._base import described
 from iotledger._base.points import expand
-from iotledger._writing import findings, keys, overview, shipped
+from iotledger._results import conditions
+from iotledger._writing import explanations, findings, keys, overview, quantities, shipped
 
 SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
 PLANT = "async def sensor(node, period=1):\n    await node.sleep(period)\n"
@@ -346,3 +347,94 @@ def test_the_examples_of_single_values_are_accepted_by_the_simulator():
         except il.ScenarioError as error:  # it may need other keys beside it
             assert f"{row['key']}: expected {row['expected']}" not in str(error)
     assert len(rows) > 150 and set(described.FAULT_TYPES) == set(described.FAULTS)
+
+
+def keys_of(errors):
+    return sorted(error.split(": ")[1] for error in errors)
+
+
+@pytest.mark.parametrize("text, wrong", [
+    ("fabric: { organisations: 3, BatchTimeout: 2, peers: 4 }",
+     ["fabric.BatchTimeout", "fabric.organisations", "fabric.peers", "workload"]),
+    ("fabric: { orderers: 3 }\nfaults: [{ type: crash, node: orderer4 }]", ["faults[].node", "workload"]),
+    ("fabric: { chaincode: 'plant:Absent', BatchTimeout: 2 }", ["fabric.BatchTimeout", "fabric.chaincode", "workload"]),
+    ("keyVerification: {}\nstorage: { objects: { colour: red } }", ["platform", "storage.objects.colour"]),
+    ("mqtt: { qos: 3 }", ["keyVerification", "mqtt.qos"])])
+def test_a_missing_section_hides_no_error_of_the_section_that_needs_it(text, wrong):
+    assert keys_of(check(text=text).errors) == wrong
+
+
+@pytest.mark.parametrize("right, wrong, names", [
+    ("node: orderer5", "node: [orderer1, orderer9, brokr]", ["orderer9", "brokr"]),
+    ("nodes: [peer*, orderer*, client*]", "nodes: [per*, orderer*, clint*]", ["per*", "clint*"]),
+    ("workload:", "workload:\n  gateways: [peer7.farm, peer1.farm, peer1.shop]", ["peer7.farm", "peer1.shop"]),
+    ("[0, 1]", "[3, 1, 4]", ["3", "4"])])
+def test_each_wrong_item_of_a_list_is_an_error(right, wrong, names):
+    assert [re.search("got '(.*?)'", error)[1] for error in check((right, wrong)).errors] == names
+
+
+@pytest.mark.parametrize("name, first, words", [
+    ("latency", "latency (quantity", "percentile"), ("p95 latency", "latency (quantity", "95 % do not exceed"),
+    ("loss", "loss (quantity", "network.link.loss"), ("broker cpu", "cpu (quantity", "utilization"),
+    ("p99 latency < 1s and failures < 1%", "latency (quantity", "loss (quantity"),
+    ("failover.resume", "failover.resume (row", "first commit"), ("max outage.heard", "outage.heard (row", "unit s"),
+    ("resume", "failover.resume (row", "leading orderer"), ("devices.latency", "<label>.latency (row", "VALID"),
+    ("sensor.message.latency", "<group>.message.latency (row", "receipt"), ("devices.sensor", "devices (key", "NAME"),
+    ("pubcheck.keygen", "<operation>.keygen (row", "unit s"), ("energy.peer.reading.idle", "energy.<role>.idle", "[J]"),
+    ("forked events", "NAME events (quantity", "forked (event"), ("slowest stage of a", "slowest stage (", "share"),
+    ("answer", "answer (key", "cause of loss"), ("require", "require (key", "throughput"),
+    ("summary.csv", "summary.csv (table", "outage.heard"), ("delay", "network.", "network.link.delay")])
+def test_explain_knows_the_words_of_answer_and_require(command, name, first, words):
+    code, out, _ = command("explain", name)
+
+    assert code == 0 and out.startswith(first) and words in " ".join(out.split())
+
+
+def test_explain_knows_each_row_of_a_summary():
+    names = il.run({"network.fidelity": "message", "fabric.orderers": 1, "workload.rounds": [
+        {"label": "a", "operation": "CreateAsset", "txNumber": 2, "rateControl": {"type": "fixed-rate"}}],
+        "traffic": {"duration": "20s", "publishers": {"count": 2, "interval": "1s"}},
+        "faults": [{"type": "crash", "node": "broker", "at": "2s", "until": "4s"}]}).summary["quantity"]
+
+    assert len(names) > 40
+    assert [name for name in names if "(row of summary.csv)" not in explanations.explain(name)] == []
+
+
+def test_explain_describes_each_quantity_in_the_words_of_the_manual():
+    manual = " ".join(" ".join((SCENARIOS.parent / "doc" / page).read_text(encoding="utf-8").replace("`", "").split())
+                      for page in ("results.rst", "limits.rst"))
+
+    assert set(conditions.QUANTITIES) < set(quantities.MEANINGS)
+    parts = [part for name, own in quantities.MEANINGS.items() if name != "success" for part in own.split("; ")]
+    assert [part for part in parts if part not in re.sub(r" <\S+>_+", "", manual)] == []
+
+
+def test_a_row_of_nodes_lists_only_the_organizations_that_get_one():
+    scenario = il.Scenario.parse("""
+        fabric: { organizations: 16 }
+        devices: { a: { program: "plant:sensor", count: 2 }, b: { program: "plant:sensor", count: 3 } }
+        workload: { clients: 10, rounds: [{ label: a, operation: CreateAsset, txNumber: 1,
+                                            rateControl: { type: fixed-rate } }] }""")
+
+    rows = {row[0]: row[-1] for row in overview.node_rows(scenario.core)}
+
+    assert rows["client1 to client10"] == "Org1, …, Org10"
+    assert (rows["a1, a2"], rows["b1 to b3"]) == ("Org1, Org2", "Org3, Org4, Org5")
+
+
+def test_the_organizations_of_devices_are_those_that_sign_their_transactions():
+    Path("own.py").write_text("async def sensor(node):\n    await node.submit('put', node.name)\n\n"
+                              "class Code:\n    def put(self, state, name):\n"
+                              f"        with open({str(Path.cwd())!r} + '/' + name, 'wb') as file:\n"
+                              "            file.write(state.creator)\n")
+    scenario = il.Scenario.parse("""
+        network: { fidelity: message }
+        fabric: { organizations: 3, orderers: 1, chaincode: "own:Code" }
+        devices: { duration: 5s, z: { program: "own:sensor" }, b: { program: "own:sensor", organization: Org3 },
+                   a: { program: "own:sensor", ledger: true } }""")
+
+    rows = {row[0]: row[-1] for row in overview.node_rows(scenario.core)}
+    il.run(scenario)
+
+    for device in ("a1", "b1", "z1"):
+        assert f"{rows[device]}MSP".encode() in Path(device).read_bytes()

@@ -13,10 +13,10 @@ from .errors import DONE, BadInput
 
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
-    command = commands.add_parser("explain", help="describe a key, section, fault type, table, column or event")
+    command = commands.add_parser("explain", help="describe a key, fault type, table, column, event or quantity")
     command.add_argument("name", metavar="NAME", nargs="?", default="",
-                         help="such as fabric.BatchTimeout, BatchTimeout, network.link, link-down, blocks.csv or "
-                              "latency_s (default: list the sections)")
+                         help="such as fabric.BatchTimeout, BatchTimeout, network.link, link-down, blocks.csv, "
+                              "latency_s, or a quantity such as loss (default: list the sections)")
     command.set_defaults(command=execute)
 
 

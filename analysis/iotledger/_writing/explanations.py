@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What a name means: a key, a section, a fault type, a table, a column or an event."""
+"""What a name means: a key, a section, a fault type, a table, a column, an event or a quantity."""
 
 from __future__ import annotations
 
@@ -14,9 +14,12 @@ from typing import Any, Iterable, Iterator, NamedTuple
 from .._base.described import EVENTS, FAULT_TYPES, TABLES
 from .._base.points import yaml_text
 from .._base.text import WIDTH
-from . import keys
+from .._results import conditions
+from . import keys, quantities
 
 MOST_IN_FULL = 4  # of several meanings of a name; more get a line each
+ROW = "row of summary.csv"
+UNITS = {"1": "a share, written as 0.01 or 1%"}
 
 
 class Topic(NamedTuple):
@@ -39,21 +42,64 @@ def explain(asked: str) -> str:
     topics = list(_topics())
     words = _words(asked)
     own = keys.name_of(re.sub(r"\[.*?\]", "", asked).split("."))  # hosts.broker.cores is hosts.*.cores
-    own = own and own.removesuffix(".*")
+    measured = [] if asked.endswith(".csv") else _measured(asked, topics)
+    own = None if measured else own and own.removesuffix(".*")
     found = [topic for topic in topics if _words(topic.name) == words or topic.name == own]
     if asked.endswith(".csv"):
         found = [topic for topic in found if topic.kind == "table"]
     ending = [topic for topic in topics if _words(topic.name)[-len(words):] == words and topic not in found]
-    if not found and not ending:
-        raise ValueError(f"expected a key, section, fault type, table, column or event, got '{asked}' "
-                         f"({_hint(words, topics)})")
+    if found or ending:  # delay is a key before it is another word for latency
+        measured = [topic for topic in measured if topic.name == asked.lower() or len(words) > 1]
+    found = [topic for topic in found if topic.name not in (own.name for own in measured) or topic.kind != ROW]
+    if not found and not ending and not measured:
+        raise ValueError(f"expected a key, section, fault type, table, column, event or quantity, got '{asked}' "
+                         f"({_hint(words, [*map(_quantity, quantities.MEANINGS), *topics])})")
     if not found and len(ending) <= MOST_IN_FULL:
         found, ending = ending, []
-    parts = [_in_full(topic) for topic in found]
+    parts = [_in_full(topic) for topic in (*measured, *found)]
     if ending and not asked.endswith(".csv"):
-        title = f"{'Other names' if found else 'Several names'} end in '{asked}'. Explain one by its full name:"
+        title = f"{'Other names' if parts else 'Several names'} end in '{asked}'. Explain one by its full name:"
         parts.append("\n".join([title, *_columns(((own.name, own.meaning) for own in ending), is_short=True)]))
     return "\n\n".join(parts)
+
+
+def _measured(asked: str, topics: list[Topic]) -> list[Topic]:
+    """The quantities that a text names as `answer` and `require` would read it."""
+    found: list[Topic] = []
+    for term in quantities.terms(asked):
+        section = term.subject.partition(".")[0]
+        if section != "devices" and keys.name_of([section]) and f"{section}." in asked:
+            continue  # network.latency is meant as a key
+        name = f"{term.subject}.{term.quantity}".lstrip(".")
+        written = next((word for word in term.text.split() if "." in word and term.statistic != word), "")
+        rows = [_row(own) for own in quantities.rows_for(written or name)]
+        if term.quantity == conditions.OF_EVENTS and term.subject in EVENTS:
+            own = [_quantity(quantities.EVENT_COUNT), *(own for own in topics if own.name == term.subject)]
+        elif term.quantity in quantities.MEANINGS and not (rows and written):
+            own = [_quantity(term.quantity)]
+        else:
+            own = rows or [own for own in topics if own.kind == ROW and not term.subject and term.statistic
+                           and own.name.endswith(f".{name}")]
+        percentile = term.statistic[1:] if conditions.PERCENTILE.fullmatch(term.statistic) else ""
+        said = f"the value that {percentile} % do not exceed" if percentile else ""
+        found += [topic._replace(facts=[(term.statistic, said), *topic.facts]) if said else topic for topic in own]
+    return found
+
+
+def _quantity(name: str) -> Topic:
+    unit = conditions.QUANTITIES.get(name, "")
+    keys_of_use = "answer" if name in quantities.ONLY_IN_ANSWER else "answer, require and find"
+    synonyms = ", ".join(word for word, meant in conditions.SYNONYMS.items() if meant == name)
+    subject = "a role or node, as in broker" if name in (*conditions.USED, "memory") else (
+        "a round, group or other flow, as in create")
+    meaning = quantities.MEANINGS[name]
+    return Topic(name, f"quantity in {keys_of_use}", f"{meaning[0].upper()}{meaning[1:]}.",
+                 [("unit", UNITS.get(unit, unit)), ("subject", f"optional: {subject} {name}" * bool(unit)),
+                  ("synonyms", synonyms)], [])
+
+
+def _row(row: quantities.Row) -> Topic:
+    return Topic(row.name, ROW, row.meaning, [("unit", row.unit), ("context", row.family)], [])
 
 
 def _words(name: str) -> list[str]:
@@ -95,6 +141,9 @@ def _topics() -> Iterator[Topic]:
             yield Topic(f"{name}.{column}", f"column of {name}.csv", meaning, [("type", kind), ("unit", unit)], [])
     for name, event in EVENTS.items():
         yield Topic(name, "event in events.csv", event["meaning"], [], list(event["fields"].items()))
+    yield from map(_row, quantities.rows())
+    yield Topic("summary.csv", "table", "The statistics of each quantity at each point. Explain a row by its name.", [],
+                [(row.name, "") for row in quantities.rows()])
 
 
 def _key(name: str, own: keys.Definition) -> Topic:
@@ -116,6 +165,10 @@ def _key(name: str, own: keys.Definition) -> Topic:
     members = _members(name)
     if name in ("faults", "faults[].type"):
         members += [(f"type: {kind}", next(iter(variants.values()))["help"]) for kind, variants in FAULT_TYPES.items()]
+    if name in ("answer", "require"):
+        members += [(word, meaning) for word, meaning in quantities.MEANINGS.items()
+                    if name == "answer" or word not in quantities.ONLY_IN_ANSWER]
+        members.append(("max outage.heard", "any row of summary.csv, with a statistic; explain summary.csv lists them"))
     return Topic(name, "key", own["description"], facts, members)
 
 

@@ -5,7 +5,8 @@
 
 from __future__ import annotations
 
-from typing import Any, Mapping, Sequence
+from itertools import takewhile
+from typing import Any, Iterable, Mapping, Sequence
 
 import yaml
 
@@ -16,6 +17,7 @@ Tree = Mapping[str, Any]  # of a resolved scenario, each value as its text
 
 HEAD = ("nodes", "count", "site", "link", "machine", "organization")
 ON_TRUNK = ("broker", "subscriber", "gateway")  # the roles whose parts set NetworkNode::hasTrunk
+MEMBERS = ("ca", "gateway", "store", "queue", "queue-controller", "reader", "camera")  # of organizations, in turn
 MOST_NAMES = 3  # of organizations in a cell
 
 
@@ -26,10 +28,11 @@ def node_rows(scenario: _core.Scenario) -> list[tuple[str, ...]]:
     for (role, domain, site, host, links), first, last, count in _core.alike_nodes(scenario):
         is_range = _number(last) - _number(first) == count - 1
         names = first if count == 1 else f"{first}{', ' if count == 2 else ' to ' if is_range else ', …, '}{last}"
-        organizations = _organizations(tree, role, domain) if scenario.has("fabric") else []
+        begin, end = max(_number(first), 1) - 1, max(_number(last), 1)
+        numbers = (begin, end - 1) if count == 2 else range(begin, end)  # with gaps, any between them may be meant
+        organizations = _organizations(tree, role, domain, numbers) if scenario.has("fabric") else []
         rows.append((names, f"{count:,}", site, _link(tree["network"], role, links),
-                     _machine(host, tree["hosts"][host]),
-                     _listed(organizations, _number(first) if count == 1 and role not in _groups(tree) else 0)))
+                     _machine(host, tree["hosts"][host]), _listed(organizations)))
     return rows
 
 
@@ -64,27 +67,42 @@ def _groups(tree: Tree) -> dict[str, list[Tree]]:
     return {role: own if isinstance(own, list) else [own] for role, own in listed.items() if not isinstance(own, str)}
 
 
-def _organizations(tree: Tree, role: str, domain: str) -> list[str]:
-    """Those to which the nodes of a role are assigned in turn; none if they do not use the ledger."""
+def _organizations(tree: Tree, role: str, domain: str, numbers: Iterable[int]) -> list[str]:
+    """Those of some nodes of a role; none if they do not use the ledger. @param numbers of the nodes, from 0"""
     by_domain = {own["name"].lower(): own["name"] for own in tree["fabric"]["organizations"]}
-    every = list(by_domain.values())
+    in_turn = list(by_domain.values())
     if role == "peer":
         return [by_domain[domain]]
     if role == "orderer":
         return ["Orderer"]
-    if role == "client":
-        return [by_domain[peer.partition(".")[2]] for peer in tree["workload"].get("gateways", [])] or every
     if role in _groups(tree):
-        named = [group.get("organizations") or ([group["organization"]] if "organization" in group else every)
-                 for group in _groups(tree)[role] if group.get("ledger") != "false"]
-        return [name for names in named for name in names]
+        return _of_groups(tree, role, in_turn, set(numbers))
     verification = tree.get("keyVerification", {}).get("verification", {})
     uses_ledger = "ledger" in (verification.get("type"), verification.get("underlying"))
-    is_member = role in ("ca", "gateway", "store", "queue", "queue-controller", "reader", "camera")
-    return every if is_member or (role == "device" and uses_ledger) else []
+    if role == "client":
+        in_turn = [by_domain[peer.partition(".")[2]] for peer in tree["workload"].get("gateways", [])] or in_turn
+    elif role not in MEMBERS and not (role == "device" and uses_ledger):
+        return []
+    return [in_turn[number % len(in_turn)] for number in numbers]
 
 
-def _listed(names: Sequence[str], number: int) -> str:
-    """@param number of a single node that has its turn among the names, from 1; 0: any of them"""
-    distinct = list(dict.fromkeys([names[(number - 1) % len(names)]] if names and number else names))
+def _of_groups(tree: Tree, role: str, in_turn: Sequence[str], numbers: set[int]) -> list[str]:
+    """The turns of programmed devices go on from group to group, as in DeviceLedgerPart."""
+    groups = _groups(tree)
+    devices = [name for name in groups if name in tree.get("devices", {})]
+    before = sum(int(group["count"]) for name in takewhile(lambda name: name != role, devices) for group in groups[name]
+                 if group.get("ledger") != "false") if role in devices else 0
+    names: list[str] = []
+    begin = 0
+    for group in groups[role]:
+        own = [number for number in range(begin, begin + int(group["count"])) if number in numbers]
+        begin += int(group["count"])
+        if own and group.get("ledger") != "false":
+            names += group.get("organizations") or ([group["organization"]] if "organization" in group else
+                                                    [in_turn[(before + number) % len(in_turn)] for number in own])
+    return names
+
+
+def _listed(names: Sequence[str]) -> str:
+    distinct = list(dict.fromkeys(names))
     return ", ".join(distinct) if len(distinct) <= MOST_NAMES else f"{distinct[0]}, …, {distinct[-1]}"

@@ -22,6 +22,7 @@ ERROR = re.compile(r"(?P<file>.*?)(?::\d+)?: (?P<key>.*?): expected (?P<expected
                    r"(?: \((?P<hint>.*)\))?", re.DOTALL)  # as ScenarioError has it
 WARNING = re.compile(r"(?P<file>.*?)(?::\d+)?: (?P<key>.*?): (?P<expected>(?:there is no (?P<got>\S+),)?.*)")
 UNKNOWN = "a known key"
+NO_SECTION = "this section"
 NO_SITE = "no site for "
 DELAYS = "network.topology.delays"
 MAKE_NODES = {"count", "devices", "orderers", "peers", "organizations", "clients", "brokers", "bridgedBrokers",
@@ -120,6 +121,8 @@ class Repairs:
         return steps[-1] in NAME_DEVICES and "device" in self._doubted
 
     def _may_cause(self, changed: Value, problem: Problem, value: Value) -> bool:
+        if changed.parent is value.parent and value.key is None and changed.kind == value.kind == SCALAR:
+            return False  # the names or numbers in a list are right or wrong each by itself
         name = changed.steps[-1]
         said = f"{problem.expected} {problem.hint}"
         if changed.parent in value.lineage and changed.parent and changed.parent.parent:
@@ -156,6 +159,11 @@ class Repairs:
             if not delays.is_stand_in:
                 self._note(delays.become("0s"))  # fits any number of sites
                 return True
+        if problem.expected.startswith(NO_SECTION) and self._add_stand_in(self._draft.root, [problem.key]):
+            return True  # the error is at the section that needs this one, whose keys are still to be read
+        if problem.key == "workload" and problem.expected.startswith(NO_SECTION) and self._add_stand_in(
+                self._draft.root, ["serve"]):
+            return True  # the example of a workload does not fit the chaincode, and a served ledger needs none
         if problem.missing and self._add_stand_in(value, problem.missing):
             return True
         if not value.parent:
@@ -249,6 +257,9 @@ class Repairs:
         is_group = steps[0] == "devices" and len(steps) == 2
         if not (words & MAKE_NODES or is_group or (len(steps) == 1 and value.kind != SCALAR)
                 or (is_unknown and value.text.isdecimal()) or steps[-2:] == ["organizations", "name"]):
+            return
+        if steps == ["workload"] and value.is_stand_in:
+            self._doubted.add("client")  # the other nodes of the ledger are as written
             return
         roles = _core.node_globs()
         top = {"workload": "fabric"}.get(steps[0], steps[0])
