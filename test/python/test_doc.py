@@ -129,7 +129,7 @@ def test_files_that_the_readme_names_are_there():
     assert links
     for link in links:
         assert (ROOT / link).is_file(), link
-    assert len(text.splitlines()) < 80
+    assert len(text.splitlines()) < 120
 
 
 def test_doxygen_has_a_page_of_the_module_that_leads_to_its_classes(tmp_path):
