@@ -399,3 +399,41 @@ def test_a_shipped_ledger_has_the_quantities_that_it_names(path):
         scenario.set("workload.maxTxNumber", 1000).set("workload.maxTxDuration", "35s")  # until blocks resume
 
     check_shipped([il.run(scenario)])
+
+
+@pytest.mark.parametrize("key", ["answer: [p95 commit latency]", "require: p95 commit latency < 1s"])
+def test_a_flow_that_the_scenario_cannot_have_is_refused_before_the_run(key):
+    [error] = answer.check(il.Scenario.parse(PLANT + key, "a.yaml"))
+
+    assert error.startswith("a.yaml:4: ") and error.endswith("expected the latency of telemetry, got 'commit'")
+
+
+def test_a_failed_clause_names_the_publishers_that_lose_most():
+    result = il.run(il.Scenario.parse("""
+network: { fidelity: message }
+traffic: { duration: 20s, publishers: [{ count: 6, interval: 1s }, { count: 1, interval: 1s }] }
+faults: [{ type: link-down, node: publisher7, at: 12s }]
+answer: [loss, p95 message latency]
+require: loss < 10%
+"""))
+    rows, found = result.telemetry, result.answer
+    [check] = found.checks[1]
+
+    assert check.value == pytest.approx((rows.loc[rows["publisher"] == "publisher7", "outcome"] != "ok").mean())
+    assert check.flow == "traffic.publishers[1]" and check.flow in str(found) and len(found.figures) == 2
+
+
+def test_a_trivial_difference_between_single_runs_is_no_trend():
+    found = answer_of({"network.link.delay": ["1ms", "2ms"]}, lambda values, _: [0.5 + 0.002 * ("2ms" in str(values))])
+
+    assert "about the same at every point (500 ms to 502 ms)" in found.sentences[0]
+
+
+def test_no_node_is_given_the_utilization_of_many_that_take_turns():
+    found = il.run(il.Scenario.parse("""
+network: { fidelity: message, link: { rate: 10kbps } }
+results: { interval: 1s }
+traffic: { duration: 60s, publishers: { count: 20, interval: 20s, payload: 500B } }
+""")).answer
+
+    assert "the link from the busiest publisher node of each sample" in found.bottleneck

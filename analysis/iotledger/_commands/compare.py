@@ -21,7 +21,7 @@ def add_parser(commands: Commands) -> None:
     compare.add_argument("b", metavar="B", type=to_path, help="folder of the other result; ratios are B / A")
     compare.add_argument("--quantity", metavar="NAME", action="append", default=[],
                          help="show this quantity of summary.csv, or all with this suffix, such as cpu "
-                         "(default: latencies, throughput and failures)")
+                         "(default: latencies, a ledger's throughput and failures)")
     compare.add_argument("--statistic", metavar="NAME", action="append", default=[],
                          help="show mean, p50, p95, p99 or max (default: mean, and for latencies also p95)")
     compare.add_argument("--out", metavar="DIR", type=to_path,

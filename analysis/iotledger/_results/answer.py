@@ -107,7 +107,8 @@ class Answer:
                              "name": own.names.get(point)} for own in self.figures],
                 "checks": [{"label": own.clause.text, "sign": own.clause.sign, "bound": own.clause.bound,
                             "unit": own.clause.unit, "value": own.value if math.isfinite(own.value) else None,
-                            "run": own.run, "passed": own.passed} for own in self.checks.get(point, ())],
+                            "run": own.run, "flow": own.flow or None, "passed": own.passed}
+                           for own in self.checks.get(point, ())],
             } for point, values in self.points.items()]}
 
     def __str__(self) -> str:
@@ -140,6 +141,7 @@ def _make(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) ->
     warnings = [*[f"Only {tables.unfinished}. The figures are of these."] * bool(tables.unfinished),
                 *(f"answer: this result has no '{text}'" for text, own in named.items() if not own),
                 *dict.fromkeys(f"require: {own.error}" for every in checks.values() for own in every if own.error),
+                *_worst_flows(checks),
                 *(line for subject in tables.subjects for line in subject.warnings(tables))]
     asked = {*(own.label for own in figures), *(conditions.parse_term(text).quantity for text in named)}
     if conditions.ATTACKS in asked and reader.unjudged:
@@ -156,6 +158,12 @@ def _make(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) ->
         answer_table.of_checks(checks, tables) if checks else None,
         {point.number: dict(point.values) for point in tables.points}, max(map(len, runs.numbers.values())),
         tables.unfinished)
+
+
+def _worst_flows(checks: Mapping[int, Sequence[gate.Check]]) -> list[str]:
+    """For each clause that fails in one of several flows, which that is."""
+    return [f"require: {own[0].clause.text} is judged in each flow; the worst is {listed(flows)}"
+            for own in zip(*checks.values()) if (flows := list(dict.fromkeys(each.flow for each in own if each.flow)))]
 
 
 def _choose(reader: Reader, scenario: Mapping[str, Any], tables: Tables) -> list[list[Figure]]:

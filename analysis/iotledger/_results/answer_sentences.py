@@ -20,6 +20,7 @@ from .conditions import ATTACKS, STAGE
 COUNTED = ("devices", "clients", "orderers", "organizations", "peers", "cores", "bridgedBrokers")  # as in "10 devices"
 MOST_NAMED = 3  # points, flows or groups of them in one sentence
 MOST_LETTERS = 40  # of a swept value
+TRIVIAL = 0.02  # a relative difference that is not called one without confidence intervals
 
 
 def tell(figure: Figure, point: int) -> str:
@@ -171,6 +172,9 @@ def _of_sweep(figure: Figure, places: Places) -> str:
     if tell(figure, low) == tell(figure, high):
         where = _where(ordered, places) if lacking else "at every point"
         return f"the {figure.label} is {tell(figure, low)} {where}{rest}"
+    if not figure.ci95 and not figure.is_share and values[high] - values[low] < TRIVIAL * abs(values[low]):
+        where = _where(ordered, places) if lacking else "at every point"
+        return f"the {figure.label} is about the same {where} ({_range(figure, ordered)}){rest}"
     if not differ(low, high):
         is_flat = not any(differ(*pair) for pair in itertools.combinations(ordered, 2))
         return (f"the {figure.label} is {_range(figure, ordered)}; the "

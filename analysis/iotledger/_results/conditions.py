@@ -15,9 +15,9 @@ import re
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Mapping, NamedTuple, Protocol, Sequence, TypeVar
 
-from .._base.described import EVENTS
+from .._base.described import EVENTS, TABLES
 from .._base.points import parse_quantity, yaml_value
-from .._base.text import human, percent
+from .._base.text import human, listed, percent
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -41,6 +41,13 @@ USED = {"cpu": ("cpu",), "link": ("sending", "receiving", "trunk"), "disk": ("di
 COUNTS = re.compile(r"(?i)(balance|outage|failover|handshake)\..*(lost|delivered|failed)")  # of the summary; no shares
 HIGH_SHARES = ("success", "delivery", "caught", "refused", "recovered", "resumed")  # ends of names in the summary
 LOW_SHARES = ("loss", "cpu")
+OF_FLOWS = ("latency", "loss", "success", "throughput")
+# What these can be of, in addition to the rounds and groups that a scenario names: by section, and less usual ones.
+FLOWS = {"traffic": ("telemetry",), "platform": ("request", "stream"), "fabric": ("transaction",),
+         "keyVerification": ("register", "pubcheck", "datasend", "topic-register", "topic-subscribe", "topic-send")}
+OTHER_FLOWS = (*TABLES, "message", "operation", "viewing", "balance", "reconnect", "handshake", "platform",
+               "keyverification", "publisher", "subscriber", "device", "broker", "bridge", "gateway", "provider",
+               "application", "attacker", "guest")
 OF_EVENTS = "events"  # as in `forked events`: how many a run has
 STAGE, CAUSE, ATTACKS = "slowest stage", "cause of loss", "successful attacks"  # only in `answer`: they name something
 NAMING = re.compile(rf"(?i)(?:the )?(?:main )?({STAGE}|{CAUSE}|{ATTACKS})(?: of (.+))?")
@@ -241,9 +248,9 @@ def check(scenario: Any) -> list[str]:
     for key, text in [*(("answer", own) for own in terms_of(tree)), *([("require", requirement)] * bool(requirement))]:
         try:
             if key == "answer":
-                _check_name(parse_term(text), "devices" in tree)
+                _check_name(parse_term(text), tree)
             for clause in parse(text) if key == "require" else ():
-                _check_name(clause, "devices" in tree)
+                _check_name(clause, tree)
                 if "devices" not in tree:  # programs may record shares of any name
                     _check_share(clause)
         except ValueError as error:
@@ -260,9 +267,10 @@ def refuse_errors(scenario: Any) -> None:
         raise ScenarioError(error)
 
 
-def _check_name(term: Term | Clause, has_programs: bool) -> None:
-    """Refuses a misspelled name. @param has_programs whether plug-ins may record quantities of any name"""
-    if has_programs or term.quantity in (*QUANTITIES, STAGE, CAUSE, ATTACKS) or COUNTS.fullmatch(
+def _check_name(term: Term | Clause, tree: Mapping[str, Any]) -> None:
+    """Refuses a misspelled name. Device programs may record quantities of any name. @param tree resolved scenario"""
+    _check_flow(term, tree)
+    if "devices" in tree or term.quantity in (*QUANTITIES, STAGE, CAUSE, ATTACKS) or COUNTS.fullmatch(
             f"{term.subject}.{term.quantity}"):
         return
     if term.quantity == OF_EVENTS and term.subject not in EVENTS:
@@ -270,6 +278,21 @@ def _check_name(term: Term | Clause, has_programs: bool) -> None:
         raise ValueError(f"expected the name of an event before 'events', got '{term.subject}'{near}")
     for near in difflib.get_close_matches(term.quantity.lower(), list(QUANTITIES), 1, 0.8):
         raise ValueError(f"expected a quantity, got '{term.quantity}'; did you mean '{near}'?")
+
+
+def _check_flow(term: Term | Clause, tree: Mapping[str, Any]) -> None:
+    """Refuses the latency, loss or throughput of something that a resolved scenario cannot have."""
+    renames = any(re.search(r"^(devices(\.[^.]+)?|workload(\.(rounds|caliper))?)$|\.(label|operation)$", str(key))
+                  for key in tree.get("sweep") or ())
+    if term.quantity not in OF_FLOWS or not term.subject or renames:
+        return
+    own = [*(str(entry.get("label")) for entry in (tree.get("workload") or {}).get("rounds") or ()),
+           *(name for name, group in (tree.get("devices") or {}).items() if isinstance(group, Mapping)),
+           *(name for section, names in FLOWS.items() if section in tree for name in names)]
+    known = {name.lower() for name in (*own, *OTHER_FLOWS, *(name for names in FLOWS.values() for name in names))}
+    if not known & {term.subject.lower(), term.subject.lower().partition(".")[0]}:
+        raise ValueError(f"{term.text}: expected the {term.quantity} of {listed(own, 'or') if own else 'a flow'}, "
+                         f"got '{term.subject}'")
 
 
 def _known(word: str) -> str:
@@ -292,7 +315,7 @@ def measure(clause: Clause, outcome: Outcome, clauses: Sequence[Clause]) -> floa
                       for value, flow in zip(values, flows)]
     elif quantity in ("loss", "success"):
         has_traffic = subject == "publisher" or any(flow.name in ("telemetry", "publisher") for flow in flows)
-        losses = [*outcome.losses(flows, subject), *(outcome.entry_losses if has_traffic else ())]
+        losses = [*outcome.losses(flows, subject), *(outcome.entry_losses.values() if has_traffic else ())]
         values = [loss if quantity == "loss" else 1 - loss for loss in losses]
     elif quantity == "throughput":
         values = [flow.throughput for flow in flows]
@@ -320,10 +343,10 @@ def _limits_loss_of(clause: Clause, flow: Flow, outcome: Outcome) -> bool:
 
 
 def named(flows: Sequence[AnyFlow], subject: str) -> list[AnyFlow]:
-    """The flows that a subject in lower case stands for: one by its name, or all of a table."""
+    """The flows that a subject in lower case stands for: one by its name, or all of a table or kind of rows."""
     return ([flow for flow in flows if subject == flow.name.lower()] or
-            [flow for flow in flows
-             if re.sub(r"\.(publish|message)$", "", subject) in (flow.name.lower(), flow.activity.name)])
+            [flow for flow in flows if re.sub(r"\.(publish|message)$", "", subject) in (
+                flow.name.lower(), flow.activity.name, flow.activity.nouns.removesuffix("s"))])
 
 
 def event_counts(events: pd.DataFrame, name: str) -> pd.Series[float]:

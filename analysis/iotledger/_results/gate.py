@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import math
+from dataclasses import replace
 from functools import cached_property
 from typing import Any, Mapping, NamedTuple, Sequence
 
@@ -30,6 +31,7 @@ class Check(NamedTuple):
     value: float  # of the worst run; NaN if a run has no such quantity
     run: int  # that run
     error: str = ""  # why there is no value
+    flow: str = ""  # which has the value, if the clause fails and is about several flows
 
     @property
     def passed(self) -> bool:
@@ -129,9 +131,22 @@ def judge(runs: Runs, condition: str) -> dict[int, list[Check]]:
 
 def _check(clause: Clause, outcome: Outcome, clauses: Sequence[Clause], run: int) -> Check:
     try:
-        return Check(clause, conditions.measure(clause, outcome, clauses), run)
+        value = conditions.measure(clause, outcome, clauses)
     except ValueError as error:
         return Check(clause, math.nan, run, str(error).removeprefix("condition: "))
+    return Check(clause, value, run, flow="" if clause.holds(value) else _flow_with(value, clause, outcome, clauses))
+
+
+def _flow_with(value: float, clause: Clause, outcome: Outcome, clauses: Sequence[Clause]) -> str:
+    """The flow, or the entry of `traffic.publishers`, that has a clause's worst value; empty if there is no choice."""
+    if clause.quantity in ("loss", "success"):
+        for entry, loss in outcome.entry_losses.items():
+            if value == (loss if clause.quantity == "loss" else 1 - loss):
+                return entry
+    if clause.subject or clause.quantity not in conditions.OF_FLOWS or len(outcome.main) < 2:
+        return ""
+    return next((flow.activity.spoken(flow.name) for flow in outcome.main
+                 if conditions.measure(replace(clause, subject=flow.name), outcome, clauses) == value), "")
 
 
 def _badness(check: Check) -> tuple[bool, float]:

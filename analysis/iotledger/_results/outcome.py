@@ -181,15 +181,19 @@ class Outcome:
         return [own for _, own in rows.groupby(rows["publisher"].map(entries))]
 
     @cached_property
-    def entry_losses(self) -> list[float]:
+    def entry_losses(self) -> dict[str, float]:
         """The share that failed of each entry of `traffic.publishers`, if there are several: the balance pools them."""
         if len(self._publishers) < 2:
-            return []
+            return {}
         tables = {"telemetry": self.tables.telemetry, "deliveries": self.tables.deliveries}
         counts = [self._counts(name) if name in self.tables.shares else _by_publisher(rows)
                   for name, rows in tables.items() if name in self.tables]
-        return [float(own["bad"].sum() / own["count"].sum())
-                for rows in counts for own in self._by_entry(rows) if len(own)]
+        found: dict[str, float] = {}
+        for own in (own for rows in counts for own in self._by_entry(rows) if len(own)):
+            number = int(own["publisher"].iloc[0].removeprefix("publisher"))
+            entry = f"traffic.publishers[{np.searchsorted(np.cumsum(self._publishers), number)}]"
+            found[entry] = max(found.get(entry, 0.0), float(own["bad"].sum() / own["count"].sum()))
+        return found
 
     @cached_property
     def summary(self) -> pd.DataFrame:

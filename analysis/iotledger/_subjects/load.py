@@ -28,6 +28,7 @@ NAMES = {"cpu": "the CPU of {}", "thread": "a thread of {}", "disk": "the disk o
 FAMILIES = {"core": ("cpu", "thread"), "link": ("sending", "receiving", "trunk"), "disk": ("disk",)}
 FULL = 0.9  # of the time busy; a wait grows as 1 / (1 - busy), so it is ten times the work there
 MOST_LINES = 5  # in the terminal
+ONE_NODE = 0.2  # of a role's busy time; a node that has less of it does not stand for the role
 
 _found: weakref.WeakKeyDictionary[Tables, dict[int, list[Use]]] = weakref.WeakKeyDictionary()
 
@@ -80,11 +81,13 @@ class Use(NamedTuple):
     peak: float  # the greatest share in a sample
     queue: str  # the node with the longest wait
     wait: float  # [s]
+    is_spread: bool = False  # whether many nodes took turns at being the busiest, so that none was as busy as `busy`
 
     @property
     def name(self) -> str:
         """`the CPU of peer1.org1`."""
-        return NAMES[self.kind].format(self.node or self.queue)
+        return NAMES[self.kind].format(f"the busiest {self.role} node of each sample" if self.is_spread else
+                                       self.node or self.queue)
 
 
 def uses(rows: pd.DataFrame, spans: pd.DataFrame) -> dict[int, list[Use]]:
@@ -120,13 +123,14 @@ def _uses_in(rows: pd.DataFrame, spans: pd.DataFrame) -> Iterator[tuple[int, Use
     keys = ["point", "kind", "role"]
     nodes = rows.groupby([*keys, "node"], as_index=False)["time"].sum()
     found = rows.groupby(keys).agg(time=("time", "sum"), peak=("peak", "max"))
-    for table, by, columns in ((nodes, "time", ["node"]), (rows, "wait_s", ["queue", "wait_s"])):
+    for table, by, columns in ((nodes.rename(columns={"time": "own"}), "own", ["node", "own"]),
+                               (rows, "wait_s", ["queue", "wait_s"])):
         found = found.join(table.sort_values(by, ascending=False, kind="stable").drop_duplicates(keys).set_index(
             keys)[columns])
     lengths = (spans["end"] - spans["begin"]).groupby(spans["point"]).sum().to_dict()
-    for (point, kind, role), time, peak, node, queue, wait in found.itertuples(name=None):
+    for (point, kind, role), time, peak, node, own, queue, wait in found.itertuples(name=None):
         mean = time / lengths[point]
-        yield int(point), Use(kind, role, node, mean, max(mean, peak), queue, wait)
+        yield int(point), Use(kind, role, node, mean, max(mean, peak), queue, wait, own < ONE_NODE * time)
 
 
 def fullest(found: Sequence[Use], family: str) -> Use | None:
