@@ -50,7 +50,7 @@ def page_of(story: Story, stem: str) -> str:
         waits and "<h2>What the long waits were for</h2><p class='note'>Other work ended these waits. The last column "
         "says how that work spent the time.</p>"
         + _table(["duration", "share", "where", "what", "ended after"], waits, 2),
-        faults and "<h2>Faults and elections</h2><p class='note'>Times count from the begin of the operation.</p>"
+        faults and "<h2>Faults and elections</h2><p class='note'>Times count from the start of the operation.</p>"
         f"<ul>{faults}</ul>",
         f"<details><summary>All {len(spans):,} spans of the critical path</summary>"
         + _table(["start", "duration", "where", "kind", "what", "subject", "link of", "size"], spans, 2) + "</details>",

@@ -28,7 +28,8 @@ def text_of(story: Story) -> str:
     kinds = ", ".join(f"{kind} {share(time, story.latency)}" for kind, time in totals(story.spans, "kind")
                       if 100 * time >= story.latency)
     longest = max(story.spans, key=lambda span: span.duration)
-    notes = [f"By kind: {kinds}.", *([f"Meanwhile: {'; '.join(story.list_faults())}."] if story.faults else [])]
+    notes = [f"By kind: {kinds}.",
+             *([f"Faults, timed from its start: {'; '.join(story.list_faults())}."] if story.faults else [])]
     if behind := meanwhile(longest):
         notes.insert(0, f"The longest wait ended after: {behind}.")
     return "\n".join([*_wrap(story.heading, story.origin, story.verdict), "", *table, "", *_wrap(*notes)])
