@@ -95,7 +95,7 @@ def events_in_sources():
         text = path.read_text(encoding="utf-8")
         for call in re.finditer(r"(?i)(?:events|log)(?:\(\))?(?:\.|->)Add\(", text):
             arguments = arguments_at(text, call.end())
-            if len(arguments) >= 3:  # the simulator's own queue of events takes one
+            if len(arguments) >= 3 and path.parent.name != "trace":  # the others are the simulator's own events
                 place = f"{path.name}: {arguments[1]}"
                 literals = re.fullmatch(r'"([\w-]+)"|[^"?]+ \? "([\w-]+)" : "([\w-]+)"', arguments[1])
                 setters = re.findall(r"\) ?\.(\w+)\(", "".join(arguments[3:]))
