@@ -96,7 +96,8 @@ def lines(heading: str, series: Sequence[Series], frame: Frame, unit: str, is_sh
                                                 for value, half in zip(values, halves)]},
                      "text": [f"{literal(text)}: {amount(own.values[text], unit, is_share)}" for text in texts],
                      "hovertemplate": "%{fullData.name} %{text}<extra></extra>"})
-    vertical = {**AXIS, **plain_scale([value / factor for value in every]), "title": title(UNITS.get(name, name))}
+    vertical: Figure = {**AXIS, **plain_scale([value / factor for value in every])}
+    vertical["title"] = title(UNITS.get(name, name))
     return panel(heading, {"data": data, "layout": {**layout(""), "xaxis": x_axis(frame), "yaxis": vertical}},
                  _legend(series))
 
