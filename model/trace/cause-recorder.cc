@@ -880,7 +880,7 @@ class NetworkRecorder final : public WorkRecorder
         constexpr std::size_t LENGTH = TCP + 12;
         std::array<uint8_t, LENGTH + 1> head{};
         packet.CopyData(head.data(), head.size());
-        const uint32_t headers = TCP + 4 * (head[LENGTH] >> 4);
+        const uint32_t headers = TCP + std::size_t{4} * (head[LENGTH] >> 4);
         if (!m_graph.IsRecording() || head[PROTOCOL] != 6 || packet.GetSize() <= headers)
         {
             return 0;

@@ -278,8 +278,7 @@ def test_a_run_in_which_nothing_worked_says_why_each_time(scenario, capfd):
 def test_points_at_which_nothing_worked_are_a_warning_if_others_did(scenario, capfd):
     assert call("run", scenario, "--set", "sweep={test.lose: [0, 2, 3]}") == 0
     assert capfd.readouterr().err.splitlines()[1:] == [
-        "3 of 3 runs finished", "warning: nothing worked at 0003-lose=3: none of 3 operations came "
-        "to an answer: 3 timeout"]
+        "3 of 3 runs finished", "warning: nothing worked at 0003-lose=3: none of 3 operations completed: 3 timeout"]
 
 
 def write_table(path, columns, rows):
