@@ -46,7 +46,8 @@ def test_summary_has_losses_by_run_and_times_by_outage(folder):
 
 def test_report_and_terminal_say_how_many_why_and_how_long(folder, capsys):
     page = (folder / "report.html").read_text(encoding="utf-8")
-    for cell in ("2,202.5", "2,200 broker down, 2.5 in the crashed broker", "7.00 s (max 8.00 s; 1 of 3 not recovered)"):
+    for cell in ("2,202.5", "2,200 broker down, 2.5 in the crashed broker",
+                 "7.00 s (max 8.00 s; 1 of 3 not recovered)"):
         assert f">{cell}</td>" in page
     report.print_summary(Tables(folder, POINTS))
     said = capsys.readouterr().out.partition("outages:")[2]
