@@ -147,7 +147,7 @@ def test_a_recording_of_every_scenario_has_nothing_malformed(path, tmp_path):
             assert not plain.pcap
             assert same_rows(result, plain)
 
-    check_shipped(map(il.Result, sorted(tmp_path.glob("*-plain"))),
+    check_shipped(map(il.Result, sorted(tmp_path.glob("[0-9]*"))),
                   lacking=["reconnect.last"] * (path.stem == "post-quantum"))  # it has no fault here
 
 
