@@ -401,11 +401,13 @@ def test_a_shipped_ledger_has_the_quantities_that_it_names(path):
     check_shipped([il.run(scenario)])
 
 
-@pytest.mark.parametrize("key", ["answer: [p95 commit latency]", "require: p95 commit latency < 1s"])
-def test_a_flow_that_the_scenario_cannot_have_is_refused_before_the_run(key):
-    [error] = answer.check(il.Scenario.parse(PLANT + key, "a.yaml"))
+def test_a_flow_that_the_scenario_cannot_have_is_an_error_in_require_and_a_warning_in_answer(capsys):
+    Path("a.yaml").write_text(PLANT + "answer: [p95 commit latency]")
+    expected = "p95 commit latency: expected the latency of telemetry, got 'commit'"
 
-    assert error.startswith("a.yaml:4: ") and error.endswith("expected the latency of telemetry, got 'commit'")
+    assert cli.main(["check", "a.yaml"]) == 0 and f"a.yaml:4: answer: {expected}" in capsys.readouterr().err
+    assert cli.main(["run", "a.yaml", "--require", "p95 commit latency < 1s"]) == 2
+    assert expected in capsys.readouterr().err and not Path("results").exists()
 
 
 def test_a_failed_clause_names_the_publishers_that_lose_most():

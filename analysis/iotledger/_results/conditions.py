@@ -251,12 +251,24 @@ def check(scenario: Any) -> list[str]:
                 _check_name(parse_term(text), tree)
             for clause in parse(text) if key == "require" else ():
                 _check_name(clause, tree)
+                if unknown := _unknown_flow(clause, tree):
+                    raise ValueError(unknown)
                 if "devices" not in tree:  # programs may record shares of any name
                     _check_share(clause)
         except ValueError as error:
             place = getattr(scenario, "core", scenario).locate(key)
             errors.append(f"{place}: {key}: {str(error).removeprefix('condition: ')}")
     return errors
+
+
+def warnings_of(scenario: Any) -> list[str]:
+    """A line for each entry of a valid `answer` that the scenario cannot have, as when --set has replaced its rounds.
+
+    Such a scenario runs, and its answer leaves the entry out.
+    """
+    tree = yaml_value(scenario.to_yaml()) or {}
+    return [f"{getattr(scenario, 'core', scenario).locate('answer')}: answer: {unknown}"
+            for text in terms_of(tree) if (unknown := _unknown_flow(parse_term(text), tree))]
 
 
 def refuse_errors(scenario: Any) -> None:
@@ -269,7 +281,6 @@ def refuse_errors(scenario: Any) -> None:
 
 def _check_name(term: Term | Clause, tree: Mapping[str, Any]) -> None:
     """Refuses a misspelled name. Device programs may record quantities of any name. @param tree resolved scenario"""
-    _check_flow(term, tree)
     if "devices" in tree or term.quantity in (*QUANTITIES, STAGE, CAUSE, ATTACKS) or COUNTS.fullmatch(
             f"{term.subject}.{term.quantity}"):
         return
@@ -280,19 +291,20 @@ def _check_name(term: Term | Clause, tree: Mapping[str, Any]) -> None:
         raise ValueError(f"expected a quantity, got '{term.quantity}'; did you mean '{near}'?")
 
 
-def _check_flow(term: Term | Clause, tree: Mapping[str, Any]) -> None:
-    """Refuses the latency, loss or throughput of something that a resolved scenario cannot have."""
+def _unknown_flow(term: Term | Clause, tree: Mapping[str, Any]) -> str:
+    """What is wrong if a term is about a flow that a resolved scenario cannot have; else nothing."""
     renames = any(re.search(r"^(devices(\.[^.]+)?|workload(\.(rounds|caliper))?)$|\.(label|operation)$", str(key))
                   for key in tree.get("sweep") or ())
     if term.quantity not in OF_FLOWS or not term.subject or renames:
-        return
+        return ""
     own = [*(str(entry.get("label")) for entry in (tree.get("workload") or {}).get("rounds") or ()),
            *(name for name, group in (tree.get("devices") or {}).items() if isinstance(group, Mapping)),
            *(name for section, names in FLOWS.items() if section in tree for name in names)]
     known = {name.lower() for name in (*own, *OTHER_FLOWS, *(name for names in FLOWS.values() for name in names))}
-    if not known & {term.subject.lower(), term.subject.lower().partition(".")[0]}:
-        raise ValueError(f"{term.text}: expected the {term.quantity} of {listed(own, 'or') if own else 'a flow'}, "
-                         f"got '{term.subject}'")
+    if known & {term.subject.lower(), term.subject.lower().partition(".")[0]}:
+        return ""
+    return (f"{term.text}: expected the {term.quantity} of {listed(own, 'or') if own else 'a flow'}, "
+            f"got '{term.subject}'")
 
 
 def _known(word: str) -> str:

@@ -50,6 +50,7 @@ def check(path: str, settings: Sequence[str] = ()) -> Findings:
     else:
         errors = [*refusals, *_check_in_python(scenario, points)]
         found = Findings(errors, list(scenario.warnings), True, None if errors else scenario, points)
+        found.warnings += [] if errors else conditions.warnings_of(scenario)
     found.errors, found.warnings = _in_order(found.errors, path), _in_order(found.warnings, path)
     return found
 
