@@ -5,6 +5,7 @@
 
 import json
 import math
+import os
 import re
 import subprocess
 import sys
@@ -318,7 +319,8 @@ def test_json_is_alone_on_standard_output_whatever_plug_ins_print():
     Path("plant.yaml").write_text("devices: { duration: 1s, meter: { program: 'noisy:meter' } }")
 
     done = subprocess.run([sys.executable, "-m", "iotledger", "run", "plant.yaml", "--json"], capture_output=True,
-                          text=True, check=True, env={"PYTHONPATH": str(Path(il.__file__).parents[1])})
+                          text=True, check=True,
+                          env={**os.environ, "PYTHONPATH": str(Path(il.__file__).parents[1])})
 
     assert strict(done.stdout)["answer"] == ["The mean meter.level is 3."]
     assert all(word in done.stderr for word in ("loaded", "child", "ran"))
