@@ -105,6 +105,8 @@ def test_mosquitto_s_clients_lose_nothing_over_a_lossy_link(tmp_path, version, t
                            check=True, timeout=60)
             heard = [line.strip() for line in subscriber.stdout if line.startswith("reading")]
         took = (time.monotonic() - began) * SPEED
+        subprocess.run(["mosquitto_sub", *common, "-t", "#", "-T", "real", "-C", "6", "-W", "60"], check=True,
+                       stdout=subprocess.DEVNULL)  # the simulated publishers may have begun only now
         served.stop()
 
         assert heard == lines and took >= 6 * 0.2  # round trips: TCP, CONNECT, and two for each of the QoS 2 ways
