@@ -441,3 +441,13 @@ traffic: { duration: 60s, publishers: { count: 20, interval: 20s, payload: 500B 
 """)).answer
 
     assert "the link from the busiest publisher node of each sample" in found.bottleneck
+
+
+def test_failures_say_that_they_count_once_for_each_subscriber():
+    result = il.run(il.Scenario.parse("""
+network: { fidelity: message }
+traffic: { duration: 10s, publishers: { count: 2, interval: 1s }, subscribers: { count: 3 } }
+faults: [{ type: crash, node: broker, at: 5s }]
+"""))
+
+    assert "once for each of its subscribers, here up to 3 times" in " ".join(result.answer.warnings)

@@ -59,7 +59,10 @@ class Balance(Subject):
             yield Card("messages still in flight", f"{waiting:,}", waiting > MANY * tables.balance["count"].sum())
 
     def warnings(self, tables: Tables) -> Iterator[str]:
-        return _in_flight(tables)
+        yield from _in_flight(tables)
+        failed = tables.balance[tables.balance["cause"] != ""]
+        if len(failed) and (most := failed.groupby(["point", "group"])["subscriber"].nunique().max()) > 1:
+            yield f"A failed message counts once for each of its subscribers, here up to {most:,} times."
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
         """Prints the balance, unless every message has arrived."""
