@@ -281,6 +281,23 @@ ChaincodeCall::GetStateByPartialCompositeKey(const std::string& objectType,
     return QueryRange(start, start + LAST_UTF8_CHARACTER);
 }
 
+ChaincodeStub::Page
+ChaincodeCall::Query(const StateQuery& query)
+{
+    if (query.rich || query.pageSize != 0 || !query.collection.empty())
+    {
+        return ChaincodeStub::Query(query);
+    }
+    return {QueryRange(query.start, query.end), 0, {}};
+}
+
+SharedBytes
+ChaincodeCall::GetSignedProposal() const
+{
+    const auto& encode = m_transaction.proposal.encode;
+    return encode ? encode() : SharedBytes();
+}
+
 ChaincodeStub::HistoryIterator
 ChaincodeCall::GetHistoryForKey(const std::string& key)
 {

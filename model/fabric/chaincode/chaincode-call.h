@@ -70,6 +70,8 @@ class ChaincodeCall : public ChaincodeStub
     void SetEvent(const std::string& name, std::string payload) override;
     ChaincodeResponse InvokeChaincode(const std::string& name,
                                       const std::vector<std::string>& args) override;
+    Page Query(const StateQuery& query) override;
+    SharedBytes GetSignedProposal() const override;
 
   private:
     /// Throws a ChaincodeError unless @p text can be sent to the peer.

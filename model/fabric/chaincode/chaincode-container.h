@@ -77,6 +77,8 @@ class ChaincodeContainer
         /// Tells whether the creator may use a resource, such as "peer/ChaincodeToChaincode". If it
         /// is null, the creator may use any.
         std::function<bool(const std::string& resource)> isAllowed;
+
+        std::function<SharedBytes()> encode{}; //!< returns the SignedProposal; may be null
     };
 
     struct Result

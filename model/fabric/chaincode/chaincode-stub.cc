@@ -43,6 +43,68 @@ CheckCompositeKeyPart(const std::string& part)
     }
 }
 
+using StateQuery = ChaincodeStub::StateQuery;
+
+[[noreturn]] void
+RefuseMissing(const std::string& what)
+{
+    throw ChaincodeError("this stub does not implement " + what);
+}
+
+/// @return a query for keys that are not composite (shim/stub.go, validateSimpleKeys)
+StateQuery
+MakeRangeQuery(const std::string& start, const std::string& end)
+{
+    StateQuery query;
+    query.start = start.empty() ? "\x01" : start; // behind the composite keys
+    query.end = end;
+    for (const auto* key : {&start, &end})
+    {
+        if (!key->empty() && key->front() == '\0')
+        {
+            throw ChaincodeError("first character of the key [" + *key +
+                                 "] contains a null character which is not allowed");
+        }
+    }
+    return query;
+}
+
+StateQuery
+MakeCompositeQuery(const std::string& objectType, const std::vector<std::string>& attributes)
+{
+    StateQuery query;
+    query.start = ChaincodeStub::CreateCompositeKey(objectType, attributes);
+    query.end = query.start + LAST_UTF8_CHARACTER;
+    return query;
+}
+
+StateQuery
+MakeRichQuery(const std::string& json)
+{
+    StateQuery query;
+    query.rich = json;
+    return query;
+}
+
+StateQuery
+Paginate(StateQuery query, int32_t pageSize, const std::string& bookmark)
+{
+    query.pageSize = pageSize;
+    query.bookmark = bookmark;
+    return query;
+}
+
+StateQuery
+InCollection(const std::string& collection, StateQuery query)
+{
+    if (collection.empty())
+    {
+        throw ChaincodeError("collection must not be an empty string");
+    }
+    query.collection = collection;
+    return query;
+}
+
 } // namespace
 
 ChaincodeResponse
@@ -84,6 +146,120 @@ ChaincodeStub::StartWriteBatch()
 void
 ChaincodeStub::FinishWriteBatch()
 {
+}
+
+ChaincodeStub::Page
+ChaincodeStub::Query(const StateQuery& /* query */)
+{
+    RefuseMissing("this query");
+}
+
+ChaincodeStub::Page
+ChaincodeStub::GetStateByRangeWithPagination(const std::string& start,
+                                             const std::string& end,
+                                             int32_t pageSize,
+                                             const std::string& bookmark)
+{
+    return Query(Paginate(MakeRangeQuery(start, end), pageSize, bookmark));
+}
+
+ChaincodeStub::Page
+ChaincodeStub::GetStateByPartialCompositeKeyWithPagination(
+    const std::string& objectType,
+    const std::vector<std::string>& attributes,
+    int32_t pageSize,
+    const std::string& bookmark)
+{
+    return Query(Paginate(MakeCompositeQuery(objectType, attributes), pageSize, bookmark));
+}
+
+ChaincodeStub::StateIterator
+ChaincodeStub::GetQueryResult(const std::string& query)
+{
+    return Query(MakeRichQuery(query)).results;
+}
+
+ChaincodeStub::Page
+ChaincodeStub::GetQueryResultWithPagination(const std::string& query,
+                                            int32_t pageSize,
+                                            const std::string& bookmark)
+{
+    return Query(Paginate(MakeRichQuery(query), pageSize, bookmark));
+}
+
+ChaincodeStub::StateIterator
+ChaincodeStub::GetPrivateDataByRange(const std::string& collection,
+                                     const std::string& start,
+                                     const std::string& end)
+{
+    return Query(InCollection(collection, MakeRangeQuery(start, end))).results;
+}
+
+ChaincodeStub::StateIterator
+ChaincodeStub::GetPrivateDataByPartialCompositeKey(const std::string& collection,
+                                                   const std::string& objectType,
+                                                   const std::vector<std::string>& attributes)
+{
+    return Query(InCollection(collection, MakeCompositeQuery(objectType, attributes))).results;
+}
+
+ChaincodeStub::StateIterator
+ChaincodeStub::GetPrivateDataQueryResult(const std::string& collection, const std::string& query)
+{
+    return Query(InCollection(collection, MakeRichQuery(query))).results;
+}
+
+std::optional<std::string>
+ChaincodeStub::GetPrivateData(const std::string& /* collection */, const std::string& /* key */)
+{
+    RefuseMissing("private data");
+}
+
+std::optional<std::string>
+ChaincodeStub::GetPrivateDataHash(const std::string& /* collection */, const std::string& /* key */)
+{
+    RefuseMissing("private data");
+}
+
+void
+ChaincodeStub::PutPrivateData(const std::string& /* collection */,
+                              const std::string& /* key */,
+                              std::string /* value */)
+{
+    RefuseMissing("private data");
+}
+
+void
+ChaincodeStub::DelPrivateData(const std::string& /* collection */, const std::string& /* key */)
+{
+    RefuseMissing("private data");
+}
+
+void
+ChaincodeStub::PurgePrivateData(const std::string& /* collection */, const std::string& /* key */)
+{
+    RefuseMissing("private data");
+}
+
+std::string
+ChaincodeStub::GetValidationParameter(const std::string& /* collection */,
+                                      const std::string& /* key */)
+{
+    RefuseMissing("key-level endorsement");
+}
+
+void
+ChaincodeStub::SetValidationParameter(const std::string& /* collection */,
+                                      const std::string& /* key */,
+                                      std::string /* policy */)
+{
+    RefuseMissing("key-level endorsement");
+}
+
+SharedBytes
+ChaincodeStub::GetSignedProposal() const
+{
+    return SharedBytes();
 }
 
 std::string

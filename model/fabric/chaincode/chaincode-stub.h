@@ -85,7 +85,9 @@ struct ChaincodeTimestamp
  * error, the stub throws a ChaincodeError with the same message.
  *
  * Source: fabric-chaincode-go v2, shim/interfaces.go and shim/stub.go.
- * Left out: private data, rich queries, explicit pagination, key-level endorsement.
+ *
+ * The methods for pages, rich queries, private data and key-level endorsement throw a
+ * ChaincodeError unless a derived class implements them, as the peer's stub does.
  */
 class ChaincodeStub
 {
@@ -106,6 +108,25 @@ class ChaincodeStub
 
     using StateIterator = std::unique_ptr<ChaincodeIterator<KeyValue>>;
     using HistoryIterator = std::unique_ptr<ChaincodeIterator<KeyModification>>;
+
+    /// A range query or a rich query, as the shim sends it to its peer.
+    struct StateQuery
+    {
+        std::string collection;          //!< empty: the public state
+        std::string start;               //!< of a range; it may be a composite key
+        std::string end;                 //!< is not included; empty: the range has no end
+        std::optional<std::string> rich; //!< a CouchDB query in JSON, in place of the range
+        int32_t pageSize{0};             //!< 0: no pagination
+        std::string bookmark;            //!< where the page begins; empty: it is the first
+    };
+
+    /// The results of a query. Without pagination, only `results` is set.
+    struct Page
+    {
+        StateIterator results;
+        int32_t count{0};     //!< of the results
+        std::string bookmark; //!< where the next page begins
+    };
 
     virtual ~ChaincodeStub();
 
@@ -147,6 +168,62 @@ class ChaincodeStub
     /// response has status 500 and the reason as its payload.
     virtual ChaincodeResponse InvokeChaincode(const std::string& name,
                                               const std::vector<std::string>& args) = 0;
+
+    /// Sends @p query to the peer as it is. The next methods check their keys and call this.
+    virtual Page Query(const StateQuery& query);
+
+    /// As in Fabric, a transaction that reads a page may not write.
+    Page GetStateByRangeWithPagination(const std::string& start,
+                                       const std::string& end,
+                                       int32_t pageSize,
+                                       const std::string& bookmark);
+    Page GetStateByPartialCompositeKeyWithPagination(const std::string& objectType,
+                                                     const std::vector<std::string>& attributes,
+                                                     int32_t pageSize,
+                                                     const std::string& bookmark);
+
+    /// @return the JSON values that match a CouchDB query, such as `{"selector": {"size": 5}}`.
+    /// Validation does not repeat the query, so it does not detect phantom reads.
+    StateIterator GetQueryResult(const std::string& query);
+    Page GetQueryResultWithPagination(const std::string& query,
+                                      int32_t pageSize,
+                                      const std::string& bookmark);
+
+    StateIterator GetPrivateDataByRange(const std::string& collection,
+                                        const std::string& start,
+                                        const std::string& end);
+    StateIterator GetPrivateDataByPartialCompositeKey(const std::string& collection,
+                                                      const std::string& objectType,
+                                                      const std::vector<std::string>& attributes);
+    StateIterator GetPrivateDataQueryResult(const std::string& collection,
+                                            const std::string& query);
+
+    /// A private data collection's values stay with its members' peers. Blocks contain hashes.
+    virtual std::optional<std::string> GetPrivateData(const std::string& collection,
+                                                      const std::string& key);
+    /// @return the value's SHA-256, which a peer outside the collection knows too
+    virtual std::optional<std::string> GetPrivateDataHash(const std::string& collection,
+                                                          const std::string& key);
+    virtual void PutPrivateData(const std::string& collection,
+                                const std::string& key,
+                                std::string value);
+    virtual void DelPrivateData(const std::string& collection, const std::string& key);
+    /// Deletes a key together with its earlier values.
+    virtual void PurgePrivateData(const std::string& collection, const std::string& key);
+
+    /// @return the endorsement policy of a key, an encoded SignaturePolicyEnvelope; empty if it has
+    /// none
+    /// @param collection empty: the public state
+    virtual std::string GetValidationParameter(const std::string& collection,
+                                               const std::string& key);
+    /// From the next transaction on, writes of @p key must meet @p policy instead of the
+    /// chaincode's or the collection's policy.
+    virtual void SetValidationParameter(const std::string& collection,
+                                        const std::string& key,
+                                        std::string policy);
+
+    /// @return the encoded SignedProposal; empty unless a peer received one
+    virtual SharedBytes GetSignedProposal() const;
 
     /// @return U+0000 type U+0000 attribute U+0000 …; throws if a part is not UTF-8 or holds
     /// U+0000 or U+10FFFF

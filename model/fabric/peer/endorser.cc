@@ -175,6 +175,7 @@ Endorser::Simulate(const JobPtr& job)
     call.isAllowed = [&job](const std::string& resource) {
         return job->channel->IsAllowed(job->creator, resource);
     };
+    call.encode = [&job] { return ToBytes(job->proposal.SerializeAsString()); };
     job->result = job->channel->kept.chaincodes.Execute(call);
     if (!job->result.isFound)
     {
