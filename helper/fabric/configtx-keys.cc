@@ -181,7 +181,7 @@ MergeOrganizations(ScenarioValue& profiles, const ScenarioValue& written)
     {
         known.push_back(item.Find("name")->text);
     }
-    for (const auto& item : ReadList(written, ORGANIZATIONS, "a list of organisations"))
+    for (const auto& item : ReadList(written, ORGANIZATIONS, "a list of organizations"))
     {
         const auto* name = item.Find("name");
         const auto found = name ? std::find(known.begin(), known.end(), name->text) : known.end();
@@ -189,7 +189,7 @@ MergeOrganizations(ScenarioValue& profiles, const ScenarioValue& written)
         {
             throw ScenarioError(name ? name->location : item.location,
                                 ORGANIZATIONS + "[].name",
-                                "an organisation of the profile: " + ListNames(known),
+                                "an organization of the profile: " + ListNames(known),
                                 name ? name->text : "");
         }
         auto& own = profiles.items[found - known.begin()];
@@ -212,7 +212,7 @@ CheckEndorsement(const ScenarioValue& base,
     {
         throw ScenarioError(base.location,
                             "Profiles." + profile + ".Application.Policies." + ENDORSEMENT,
-                            "this policy, without which Fabric 2 takes no chaincode, or " +
+                            "this policy (Fabric 2 accepts no chaincode without it), or " +
                                 POLICY_KEY + " in the scenario",
                             "nothing");
     }
@@ -248,7 +248,7 @@ ResolveConfigtx(const ScenarioValue& scenario)
                                                    : orderer)
                                 ->location,
                             hasFile ? PROFILE_KEY : FILE_KEY,
-                            hasFile ? "a profile of the file" : "the file that has the profile",
+                            hasFile ? "a profile of the file" : "the file that defines the profile",
                             "");
     }
     const std::string path = ResolvePath(fileText, file->location);

@@ -37,18 +37,18 @@ CheckNames(const ScenarioPoint& point)
     const std::size_t digits = channels == 1 ? 0 : std::to_string(channels).size();
     if (channel.size() + digits > LONGEST || !channelName.Matches(channel))
     {
-        point.Refuse("fabric.channel",
-                     "a lower-case letter, then such letters, digits, dots and hyphens, at most " +
-                         std::to_string(LONGEST) + " with the channel's number");
+        point.Refuse(
+            "fabric.channel",
+            "a lowercase letter, then lowercase letters, digits, dots and hyphens, at most " +
+                std::to_string(LONGEST) + " characters including the channel's number");
     }
     const std::string& chaincode = point.GetText("fabric.chaincodeName");
     if (chaincode.size() > LONGEST || !chaincodeName.Matches(chaincode) ||
         systemChaincodes.count(chaincode) > 0)
     {
-        point.Refuse(
-            "fabric.chaincodeName",
-            "letters and digits, with single hyphens or underscores between them, and no system "
-            "chaincode's name");
+        point.Refuse("fabric.chaincodeName",
+                     "letters and digits, with single hyphens or underscores between them, and not "
+                     "the name of a system chaincode");
     }
 }
 
@@ -104,7 +104,7 @@ CheckIdentities(const ScenarioPoint& point)
         {
             point.Refuse(
                 "workload.identities",
-                "identities whose clients connect to one organisation's peers, unlike client" +
+                "identities whose clients connect to one organization's peers, unlike client" +
                     std::to_string(first + 1) + " and client" + std::to_string(client + 1));
         }
     }
@@ -150,13 +150,14 @@ CheckGossip(const ScenarioPoint& point)
         point.GetFlag("fabric.gossip.enabled") && point.GetFlag("fabric.gossip.blockGossipEnabled");
     if (point.GetText("fabric.gossip.orgLeader") == "first" && !isGossiped)
     {
-        point.Refuse("fabric.gossip.orgLeader", "every, as blocks are not gossiped");
+        point.Refuse("fabric.gossip.orgLeader", "every, because blocks are not gossiped");
     }
     if (point.GetText("workload.sdk") == "fabric-network" &&
         !point.GetFlag("fabric.gossip.enabled"))
     {
-        point.Refuse("workload.sdk",
-                     "fabric-gateway, as peers discover no others for clients without gossip");
+        point.Refuse(
+            "workload.sdk",
+            "fabric-gateway, because the service discovery that fabric-network uses needs gossip");
     }
 }
 
@@ -170,7 +171,7 @@ CheckExpiries(const LedgerSettings& ledger)
         {
             throw ScenarioError(fault.location,
                                 "faults[].node",
-                                "a client whose certificate expires once",
+                                "a client whose certificate does not expire in another fault",
                                 fault.node);
         }
     }
@@ -210,7 +211,7 @@ CountTransactions(const ScenarioPoint& point, double servers)
         point.CheckAmount(interval,
                           period > 0 ? servers * length / period : 0,
                           MOST_MESSAGES,
-                          "events of all peers and orderers while the rounds last");
+                          "events of all peers and orderers during the rounds");
     }
     return transactions;
 }
@@ -255,7 +256,7 @@ CheckLedger(ScenarioPoint& point)
     if (clients < ledger.workload.workers)
     {
         point.Refuse("workload.clients",
-                     "a client for each of the workers, " +
+                     "at least as many clients as workers, " +
                          std::to_string(ledger.workload.workers));
     }
     CheckChannels(
@@ -314,7 +315,7 @@ CheckChannels(const LedgerSettings& ledger,
         {
             throw ScenarioError(organizations.location,
                                 key,
-                                "in each channel an organisation that has clients",
+                                "an organization with clients on every channel",
                                 channel);
         }
     }
@@ -327,7 +328,7 @@ CheckGateways(const ScenarioValue& gateways, const std::vector<std::string>& nod
     {
         if (item.text.compare(0, 4, "peer") != 0 || !IsAmong(item.text, nodes))
         {
-            RefuseValue(item, "workload.gateways", "peers of the organisations");
+            RefuseValue(item, "workload.gateways", "peers of the organizations");
         }
     }
 }

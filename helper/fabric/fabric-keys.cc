@@ -32,7 +32,7 @@ DescribeFabric()
     section.keys = {
         Attribute("fabric.version", "FabricPeer", "Version").WithChoices({"2.4", "2.5", "3.1"}),
         Structure("fabric.organizations", Shape::LIST,
-            "a list of organisations such as [{ name: Org1, peers: 2 }] or [Farm, Mill], or their "
+            "a list of organizations such as [{ name: Org1, peers: 2 }] or [Farm, Mill], or their "
             "number, from 1 to 1000",
             "Organizations: a list of entries such as { name: Org1, peers: 2 }, a list of names, "
             "or a number. 3 means [Org1, Org2, Org3], with one peer each. Default: Org1 and Org2, "

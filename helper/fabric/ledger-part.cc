@@ -137,7 +137,7 @@ LedgerPart::Finish()
     }
     if (!m_course->HasBegun())
     {
-        throw RunError("the ledger has not begun until timeLimit: it waited for " +
+        throw RunError("the ledger did not start before timeLimit: it was waiting for " +
                        m_course->GetAwaited());
     }
     EndTransactions();

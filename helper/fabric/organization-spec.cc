@@ -45,17 +45,17 @@ CheckName(const ScenarioFields& entry, const std::vector<OrganizationSpec>& othe
     const auto name = ToLower(entry.GetText("name"));
     if (!domain.Matches(name))
     {
-        entry.Refuse("name", "letters, digits, hyphens and dots, as Org1");
+        entry.Refuse("name", "letters, digits, hyphens and dots, such as Org1");
     }
     if (name == ToLower(ORDERER_ORGANIZATION))
     {
-        entry.Refuse("name", "another name than that of the orderers' organisation");
+        entry.Refuse("name", "a name other than that of the orderers' organization");
     }
     if (std::any_of(others.begin(), others.end(), [&name](const auto& other) {
             return ToLower(other.name) == name;
         }))
     {
-        entry.Refuse("name", "a name that no other organisation has");
+        entry.Refuse("name", "a name that no other organization has");
     }
 }
 
@@ -69,11 +69,11 @@ CheckMsp(const ScenarioFields& entry,
     static const TextPattern identifier("[A-Za-z0-9.-]{1,249}");
     if (!identifier.Matches(msp))
     {
-        entry.Refuse("msp", "letters, digits, dots and hyphens, as Org1MSP", msp);
+        entry.Refuse("msp", "letters, digits, dots and hyphens, such as Org1MSP", msp);
     }
     if (GetMspIds(others).count(msp) > 0)
     {
-        entry.Refuse("msp", "an MSP that no other organisation has", msp);
+        entry.Refuse("msp", "an MSP that no other organization has", msp);
     }
 }
 
@@ -150,7 +150,7 @@ ExpandOrganizations(ScenarioValue& scenario)
         {
             RefuseValue(*written,
                         key,
-                        "a list, as the profile in fabric.configtx sets their number");
+                        "a list, because the profile in fabric.configtx sets their number");
         }
         list = ScenarioValue::MakeList({});
         list.location = written->location;
@@ -180,7 +180,7 @@ ReadOrganizations(const ScenarioFields& scenario)
     if (entries.empty() || entries.size() > MOST_ORGANIZATIONS)
     {
         scenario.Refuse("fabric.organizations",
-                        "from 1 to " + std::to_string(MOST_ORGANIZATIONS) + " organisations",
+                        "from 1 to " + std::to_string(MOST_ORGANIZATIONS) + " organizations",
                         std::to_string(entries.size()));
     }
     std::vector<OrganizationSpec> organizations;
@@ -208,7 +208,7 @@ ReadOrganizations(const ScenarioFields& scenario)
             if (!unit.Matches(role) || role == "peer" || role == "orderer")
             {
                 entry.Refuse("roles",
-                             "admin, client or an organisational unit such as writer",
+                             "admin, client or an organizational unit such as writer",
                              role);
             }
         }

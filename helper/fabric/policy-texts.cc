@@ -59,7 +59,7 @@ ReadText(const ScenarioEntry& entry, const std::string& name)
 {
     if (!entry.value.IsScalar() || entry.value.text.empty())
     {
-        RefuseValue(entry.value, name + "." + entry.key, "a text");
+        RefuseValue(entry.value, name + "." + entry.key, "a string");
     }
     return entry.value.text;
 }
@@ -76,7 +76,7 @@ CheckPolicyName(const ScenarioEntry& entry, const std::string& name)
     {
         throw ScenarioError(entry.location,
                             name,
-                            "policies called by letters, digits, dots and hyphens",
+                            "policy names of letters, digits, dots and hyphens",
                             entry.key);
     }
 }
@@ -111,7 +111,7 @@ ApplyPolicies(const PolicyTexts& rules, PolicyDefinitions& policies)
 PolicyTexts
 ReadPolicies(const ScenarioValue& policies, const std::string& name)
 {
-    RequireMap(policies, name, "a map of rules by the policies' names");
+    RequireMap(policies, name, "a map of rules by policy name");
     PolicyTexts texts;
     for (const auto& entry : policies.entries)
     {
@@ -142,7 +142,7 @@ ReadGroupPolicies(const ScenarioValue& groups)
         {
             throw ScenarioError(entry.location,
                                 key + "." + ENDORSEMENT_POLICY,
-                                "this policy as fabric.policy",
+                                "this policy in the key fabric.policy",
                                 policies[entry.key][ENDORSEMENT_POLICY]);
         }
     }

@@ -85,7 +85,7 @@ RelayReplay::RelayReplay(const std::string& path)
 {
     if (std::error_code error; !std::filesystem::is_regular_file(path, error))
     {
-        throw std::invalid_argument(error ? error.message() : "it is no regular file");
+        throw std::invalid_argument(error ? error.message() : "it is not a regular file");
     }
     m_file.open(path, std::ios::binary);
     if (!m_file)
@@ -96,7 +96,7 @@ RelayReplay::RelayReplay(const std::string& path)
     m_isOfVersion1 = head == RECORDING_HEAD_1;
     if (!head.empty() && head != RECORDING_HEAD && !m_isOfVersion1)
     {
-        throw std::invalid_argument("it does not begin as one of this version does");
+        throw std::invalid_argument("it does not start with the header of a supported format");
     }
 }
 

@@ -325,20 +325,21 @@ ServePart::EndRecording()
         m_recording->Add({RelayEntry::Kind::STOP, 0, answers, Simulator::Now()});
         if (const auto failure = Flush(); !failure.empty())
         {
-            m_warnings.push_back("serve.recording: it ends before the run does, as " + failure);
+            m_warnings.push_back("serve.recording: the recording ends before the run, because " +
+                                 failure);
         }
     }
     else if (m_replay && m_due.front().kind == RelayEntry::Kind::STOP &&
              m_due.front().data.IsEmpty())
     {
-        m_warnings.emplace_back(
-            "serve.recording: it ends before its run did, and the replay ends there");
+        m_warnings.emplace_back("serve.recording: the recording is shorter than the original run, "
+                                "so the replay ends early");
     }
     else if (m_replay && m_due.front().data != answers)
     {
         m_warnings.emplace_back(
-            "serve.recording: the simulation answers otherwise than when it was recorded, and the "
-            "real programs might then have sent other things");
+            "serve.recording: the simulation responds differently than during the recording, so "
+            "the real programs might have sent different data");
     }
 }
 

@@ -59,7 +59,7 @@ ReadGuestPorts(ScenarioPoint& point, const std::string& protocol, const std::str
         }
         if (ports.size() > MOST_PORTS)
         {
-            entry.Refuse(role, "at most 1000 ports in all");
+            entry.Refuse(role, "at most 1000 ports in total");
         }
     }
     return guests;
@@ -93,11 +93,11 @@ CheckRealBroker(const ScenarioPoint& point)
     }
     if (!point.GetEntries("serve.mqtt").empty())
     {
-        point.Refuse("serve.mqtt", "no ports beside a real broker, which has its own", "");
+        point.Refuse("serve.mqtt", "no MQTT ports with a real broker, which has its own", "");
     }
     if (!point.GetTime("serve.warmUp").IsZero())
     {
-        point.Refuse("serve.warmUp", "0s with a real broker, which knows real time only");
+        point.Refuse("serve.warmUp", "0s with a real broker, which runs in real time only");
     }
     if (!point.Has("traffic") && !point.Has("devices") && !point.Has("platform.gateways"))
     {

@@ -25,7 +25,7 @@ GetMap(const ScenarioValue& map, const std::string& field, const std::string& na
     auto value = GetField(map, field);
     if (value.kind != ScenarioValue::Kind::MAP)
     {
-        RefuseValue(value, name, "a map, as Caliper's benchmark files have it");
+        RefuseValue(value, name, "a map, as in Caliper's benchmark files");
     }
     return value;
 }

@@ -195,7 +195,7 @@ RateControlReader::ReadOption(const RateOption& option,
             const std::string standard = quantity::FormatNumber(option.standard);
             m_ineffective.Report(value,
                                  name,
-                                 "Caliper takes 0 for its default, " + standard,
+                                 "Caliper replaces 0 with its default, " + standard,
                                  "a number above 0");
         }
         break;
@@ -205,8 +205,8 @@ RateControlReader::ReadOption(const RateOption& option,
         {
             m_ineffective.Report(value,
                                  name,
-                                 "Caliper takes false for true, no effect",
-                                 "true, for which Caliper takes false too");
+                                 "Caliper treats false as true, no effect",
+                                 "true, because Caliper treats false as true");
         }
         break;
     case Kind::TEXT:
@@ -252,17 +252,18 @@ RateControlReader::ReadText(const RateOption& option,
 {
     if (!value.IsScalar() || value.text.empty())
     {
-        RefuseValue(value, name, "a text");
+        RefuseValue(value, name, "a string");
     }
     if (option.name == "pathTemplate" || raterecording::IsFormat(value.text))
     {
         spec.texts[option.name] = value.text;
         return;
     }
-    m_ineffective.Report(value,
-                         name,
-                         "no format of Caliper's (TEXT, BIN_BE, BIN_LE), which takes it for TEXT",
-                         "one of TEXT, BIN_BE, BIN_LE");
+    m_ineffective.Report(
+        value,
+        name,
+        "not one of Caliper's formats (TEXT, BIN_BE, BIN_LE), so Caliper reads it as TEXT",
+        "one of TEXT, BIN_BE, BIN_LE");
 }
 
 void
@@ -297,8 +298,8 @@ RateControlReader::Check(const ScenarioValue& value,
     {
         m_ineffective.Warn(GetField(value, "opts.weights").location,
                            name + ".opts.weights",
-                           "leaves less than 1 s to zero-rate, which then makes no pause: shares "
-                           "are whole seconds");
+                           "leaves less than 1 s to zero-rate, which then does not pause, because "
+                           "shares are whole seconds");
     }
 }
 

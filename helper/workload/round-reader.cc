@@ -48,7 +48,7 @@ ReadCount(const ScenarioValue& value, const std::string& name)
     const auto number = quantity::ParseCount(value.text);
     if (!number || *number == 0)
     {
-        RefuseValue(value, name, "how many transactions, from 1");
+        RefuseValue(value, name, "a number of transactions, at least 1");
     }
     return *number;
 }

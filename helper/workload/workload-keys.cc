@@ -123,7 +123,7 @@ DescribeWorkload()
         Own("workload.operations.*.function", Form::TEXT, "",
             "Chaincode function that the operation invokes.").Required(),
         Structure("workload.operations.*.arguments", Shape::TEXTS,
-            "a list of texts such as [${index}]",
+            "a list of strings such as [${index}]",
             "Arguments of the function: strings that may contain placeholders such as ${index}, "
             "${uuid} or ${random:100}."),
         Own("workload.operations.*.readOnly", Form::FLAG, "false",

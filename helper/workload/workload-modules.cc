@@ -31,9 +31,10 @@ CheckEntry(const ScenarioValue& entry, const std::string& name)
         {"when", "operation", "operations", "readOnly", "txPerTurn", "prepare"};
     if (entry.kind != ScenarioValue::Kind::MAP)
     {
-        RefuseValue(entry,
-                    name,
-                    "an operation, or a map with one and the arguments for which it holds");
+        RefuseValue(
+            entry,
+            name,
+            "an operation, or a map with an operation and the arguments for which it applies");
     }
     for (const auto& [key, location, value] : entry.entries)
     {
@@ -156,7 +157,7 @@ WorkloadModules::Find(const ScenarioValue& module,
         const auto known = ListNames(ListKeys(m_entries));
         RefuseValue(module,
                     name,
-                    known.empty() ? "a module that the table of modules has, which is empty"
+                    known.empty() ? "a module from the table of modules, which is empty"
                                   : "one of the modules in the table: " + known);
     }
     const auto& entries = found->second.items;

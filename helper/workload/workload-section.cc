@@ -88,7 +88,7 @@ CheckClients(const OperationSpec& operation,
             {
                 throw ScenarioError(locations.operation,
                                     locations.operationKey,
-                                    "identities of clients that there are",
+                                    "identities of existing clients",
                                     client);
             }
         }
@@ -148,19 +148,22 @@ ReadWorkload(ScenarioPoint& point,
         addOwn();
         if (point.FindWritten("workload.modules"))
         {
-            point.Refuse("workload.modules",
-                         "no table of modules without workload.caliper, whose they are");
+            point.Refuse(
+                "workload.modules",
+                "no table of modules without workload.caliper, whose modules it describes");
         }
         return false;
     }
     if (point.FindWritten("workload.workers"))
     {
         point.Refuse("workload.workers",
-                     "no number of workers, as workload.caliper names a file that has it");
+                     "no number of workers, because the file in workload.caliper sets it");
     }
     if (rounds.kind != ScenarioValue::Kind::NOTHING)
     {
-        point.Refuse("workload.rounds", "no rounds, as workload.caliper names a file of them", "");
+        point.Refuse("workload.rounds",
+                     "no rounds, because the file in workload.caliper defines them",
+                     "");
     }
     const auto& location = point.GetLocation("workload.caliper");
     auto file = ReadCaliperFile(ResolvePath(caliper, location), location, modules, limits);

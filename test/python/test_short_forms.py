@@ -56,7 +56,7 @@ def test_a_short_form_is_resolved_to_the_long_one(short, long):
     ("fabric: { organizations: 1001 }", "fabric.organizations: expected a list of .*, got '1001'"),
     ("fabric: { organizations: Farm }", "fabric.organizations: expected a list of .*, got 'Farm'"),
     ("fabric: { organizations: [Farm, farm] }", r"fabric.organizations\[\].name: expected a name that no other"),
-    ("fabric: { organizations: 1, configtx: a.yaml }", "fabric.organizations: expected a list, as the profile"),
+    ("fabric: { organizations: 1, configtx: a.yaml }", "fabric.organizations: expected a list, because the profile"),
     ("faults: [{ type: crash, node: [] }]", r"faults\[\].node: expected a name or a list of names"),
     ("faults: [{ type: crash, node: [[broker]] }]", r"faults\[\].node: expected a name or a list of names"),
     ("network: { topology: { delays: far } }", "network.topology.delays: expected a time .* or a symmetric matrix")])

@@ -123,7 +123,7 @@ def test_recording_outlasts_a_kill_and_a_move_and_tells_of_another_scenario(tmp_
 
     done = command("run", moved / "scenario.yaml", "--out", tmp_path / "again")
 
-    assert "it ends before its run did" in done.stderr
+    assert "the recording is shorter than the original run" in done.stderr
     assert rows_of(tmp_path / "again/guests.csv")[0]["from_program_bytes"] == str(17 + 8 + 2)
     (moved / "recording.bin").write_bytes(b"iot-ledger recording 1\n" + bytes(30))
     done = command("run", moved / "scenario.yaml", "--out", tmp_path / "damaged")
@@ -137,7 +137,7 @@ def test_replay_in_another_network_warns(tmp_path):
 
     done = command("run", served.out / "scenario.yaml", "--set", "network.trunk.delay=3ms", "--out", tmp_path / "again")
 
-    assert done.returncode == 0 and "answers otherwise than when it was recorded" in done.stderr
+    assert done.returncode == 0 and "responds differently than during the recording" in done.stderr
 
 
 def test_no_recording_is_lost(tmp_path):

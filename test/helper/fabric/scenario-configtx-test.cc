@@ -169,7 +169,7 @@ TEST(ScenarioLedger, AProfileWithoutEndorsementNeedsAPolicyForTheChaincode)
 
     EXPECT_EQ(folder.ErrorOf(FOUR),
               "configtx.yaml:4: Profiles.Four.Application.Policies.Endorsement: expected this "
-              "policy, without which Fabric 2 takes no chaincode, or fabric.policy in the "
+              "policy (Fabric 2 accepts no chaincode without it), or fabric.policy in the "
               "scenario, got 'nothing'");
     EXPECT_EQ(folder.Load(FOUR + ", policy: ANY").GetText("fabric.policy"), "ANY");
     EXPECT_EQ(folder.ErrorOf(FOUR + "}\nsweep: { fabric.policy: [ANY, ALL]"), "");
@@ -233,9 +233,9 @@ TEST(ScenarioLedger, FaultsOfAConfigtxFileAreSaidWithItsLines)
     EXPECT_EQ(folder.ErrorOf("configtx: configtx.yaml"),
               "s.yaml:1: fabric.profile: expected a profile of the file, got ''");
     EXPECT_EQ(folder.ErrorOf("profile: Four"),
-              "s.yaml:1: fabric.configtx: expected the file that has the profile, got ''");
+              "s.yaml:1: fabric.configtx: expected the file that defines the profile, got ''");
     EXPECT_EQ(folder.ErrorOf(FOUR + ", organizations: [{ name: Miller }]"),
-              "s.yaml:1: fabric.organizations[].name: expected an organisation of the profile: "
+              "s.yaml:1: fabric.organizations[].name: expected an organization of the profile: "
               "Farm, Mill, got 'Miller'");
     EXPECT_EQ(
         folder.ErrorOf("configtx: absent.yaml, profile: Four"),
@@ -252,5 +252,5 @@ TEST(ScenarioLedger, FaultsOfAConfigtxFileAreSaidWithItsLines)
               "500ms (ns, us, ms, s, m, h), got '250'");
     EXPECT_EQ(complain("Name: Mill", "Name: Mill_2"),
               "configtx.yaml:4: fabric.organizations[].name: expected letters, digits, hyphens and "
-              "dots, as Org1, got 'Mill_2'");
+              "dots, such as Org1, got 'Mill_2'");
 }

@@ -168,7 +168,7 @@ TEST(ScenarioLedger, ClientsOfAnOrganizationHaveItsRolesInTurn)
     EXPECT_EQ(organizations[1].GetRole(1), "client");
     EXPECT_EQ(Parse(scenario.ToYaml()).ToYaml(), scenario.ToYaml());
     EXPECT_EQ(ErrorOf(MakeLedger("organizations: [{ name: Org1, roles: [peer] }]", "")),
-              "f.yaml:1: fabric.organizations[].roles: expected admin, client or an organisational "
+              "f.yaml:1: fabric.organizations[].roles: expected admin, client or an organizational "
               "unit such as writer, got 'peer'");
 }
 
@@ -185,11 +185,10 @@ TEST(ScenarioLedger, OperationsNameIdentitiesOfClientsThatThereAre)
     EXPECT_EQ(ErrorOf(make("client2")), "");
     for (const std::string client : {"client3", "peer1.org1"})
     {
-        EXPECT_EQ(
-            ErrorOf(make(client)),
-            "f.yaml:2: workload.rounds[].operation: expected identities of clients that there "
-            "are, got '" +
-                client + "'");
+        EXPECT_EQ(ErrorOf(make(client)),
+                  "f.yaml:2: workload.rounds[].operation: expected identities of existing clients, "
+                  "got '" +
+                      client + "'");
     }
 }
 
@@ -209,9 +208,9 @@ TEST(ScenarioLedger, EachChannelHasMembersWhoCanUseIt)
     EXPECT_EQ(ErrorOf(make("mychannel1", "mychannel3")),
               key + "mychannel1 to mychannel2, got 'mychannel3'");
     EXPECT_EQ(ErrorOf(make("mychannel1", "mychannel1")),
-              key + "in each channel an organisation that has clients, got 'mychannel2'");
+              key + "an organization with clients on every channel, got 'mychannel2'");
     EXPECT_EQ(ErrorOf(make("mychannel1", "mychannel2")), // the only client is Org1's
-              key + "in each channel an organisation that has clients, got 'mychannel2'");
+              key + "an organization with clients on every channel, got 'mychannel2'");
 }
 
 // hyperledger/fabric v2.4: common/configtx/validator.go, core/chaincode/lifecycle/scc.go,
@@ -242,21 +241,20 @@ TEST(ScenarioLedger, NamesAreThoseThatFabricTakes)
     EXPECT_TRUE(StartsWith(errorOf("organizations: [{ name: A, msp: A MSP }]"),
                            "f.yaml:1: fabric.organizations[].msp: expected letters"));
     EXPECT_TRUE(StartsWith(errorOf("policies: { Channel: { My Readers: ANY Readers } }"),
-                           "f.yaml:1: fabric.policies.Channel: expected policies called by"));
+                           "f.yaml:1: fabric.policies.Channel: expected policy names of"));
 }
 
 TEST(ScenarioLedger, OrganizationsGatewaysAndFaultsNameWhatIsThere)
 {
     EXPECT_EQ(ErrorOf("fabric:\n  organizations: [{ name: A }, { name: a }]\nworkload: {}\n"),
-              "f.yaml:2: fabric.organizations[].name: expected a name that no other organisation "
+              "f.yaml:2: fabric.organizations[].name: expected a name that no other organization "
               "has, got 'a'");
     EXPECT_EQ(ErrorOf("fabric:\n  organizations: [{ name: A_B }]\nworkload: {}\n"),
-              "f.yaml:2: fabric.organizations[].name: expected letters, digits, hyphens and "
-              "dots, as Org1, got 'A_B'");
+              "f.yaml:2: fabric.organizations[].name: expected letters, digits, hyphens and dots, "
+              "such as Org1, got 'A_B'");
     EXPECT_EQ(
         ErrorOf("fabric: {}\nworkload: { gateways: [peer3.org1], rounds: [" + ROUND + "] }\n"),
-        "f.yaml:2: workload.gateways: expected peers of the organisations, got "
-        "'peer3.org1'");
+        "f.yaml:2: workload.gateways: expected peers of the organizations, got 'peer3.org1'");
     EXPECT_EQ(ErrorOf(MINIMAL_LEDGER + "faults: [{ type: crash, node: orderer4 }]\n"),
               "f.yaml:3: faults[].node: expected a node of the scenario, got 'orderer4'");
     EXPECT_EQ(ErrorOf(MINIMAL_LEDGER + "faults: [{ type: crash, at: 5s, until: 5s }]\n"),
@@ -312,8 +310,8 @@ TEST(ScenarioLedger, AnAttackIsReadAndWrittenWithWhatItsTypeHas)
               "f.yaml:3: faults[].node: expected a client, got 'leader'");
     EXPECT_EQ(ErrorOf(MINIMAL_LEDGER + "faults: [{ type: expire, node: client1, at: 9s }, "
                                        "{ type: expire, node: client1 }]\n"),
-              "f.yaml:3: faults[].node: expected a client whose certificate expires once, got "
-              "'client1'");
+              "f.yaml:3: faults[].node: expected a client whose certificate does not expire in "
+              "another fault, got 'client1'");
     EXPECT_EQ(ErrorOf(MINIMAL_LEDGER + "faults: [{ type: compromise, node: client1 }]\n"),
               "f.yaml:3: faults[].node: expected an orderer or leader, got 'client1'");
     EXPECT_EQ(ErrorOf(MINIMAL_LEDGER + "faults: [{ type: replay, node: client1, lie: omit }]\n"),
@@ -426,18 +424,19 @@ TEST(ScenarioLedger, RefusesKeysThatDoNotGoTogether)
               "f.yaml:1: fabric.acls: expected a resource of a peer, got 'event/block' (did you "
               "mean 'event/Block'?)");
     EXPECT_EQ(ErrorOf(MakeLedger("organizations: [{ name: A }, { name: B, msp: AMSP }]", "")),
-              "f.yaml:1: fabric.organizations[].msp: expected an MSP that no other organisation "
+              "f.yaml:1: fabric.organizations[].msp: expected an MSP that no other organization "
               "has, got 'AMSP'");
     EXPECT_EQ(ErrorOf(MakeLedger("organizations: []", "")),
-              "f.yaml:1: fabric.organizations: expected from 1 to 1000 organisations, got '0'");
+              "f.yaml:1: fabric.organizations: expected from 1 to 1000 organizations, got '0'");
     EXPECT_EQ(ErrorOf(MakeLedger("organizations: [{ name: orderer }]", "")),
-              "f.yaml:1: fabric.organizations[].name: expected another name than that of the "
-              "orderers' organisation, got 'orderer'");
+              "f.yaml:1: fabric.organizations[].name: expected a name other than that of the "
+              "orderers' organization, got 'orderer'");
     EXPECT_EQ(ErrorOf(MakeLedger("chaincode: fabcar", "")),
               "f.yaml:1: fabric.chaincode: expected one of asset-transfer-basic, "
               "iot-service-platform, got 'fabcar'");
-    EXPECT_EQ(ErrorOf(MakeLedger("", "workers: 3, clients: 2,")),
-              "f.yaml:2: workload.clients: expected a client for each of the workers, 3, got '2'");
+    EXPECT_EQ(
+        ErrorOf(MakeLedger("", "workers: 3, clients: 2,")),
+        "f.yaml:2: workload.clients: expected at least as many clients as workers, 3, got '2'");
     EXPECT_EQ(ErrorOf(MakeLedger("BatchSize: { PreferredMaxBytes: 11MB }", "")),
               "f.yaml:1: fabric.BatchSize.PreferredMaxBytes: expected at most AbsoluteMaxBytes, "
               "10MB, got '11MB'");
@@ -447,11 +446,11 @@ TEST(ScenarioLedger, RefusesKeysThatDoNotGoTogether)
               "f.yaml:1: fabric.EtcdRaft.ElectionTick: expected more than HeartbeatTick, 3, got "
               "'3'");
     EXPECT_EQ(ErrorOf(MakeLedger("gossip: { enabled: false }", "sdk: fabric-network,")),
-              "f.yaml:2: workload.sdk: expected fabric-gateway, as peers discover no others for "
-              "clients without gossip, got 'fabric-network'");
+              "f.yaml:2: workload.sdk: expected fabric-gateway, because the service discovery that "
+              "fabric-network uses needs gossip, got 'fabric-network'");
     EXPECT_EQ(ErrorOf(MakeLedger("gossip: { orgLeader: first, enabled: false }", "")),
-              "f.yaml:1: fabric.gossip.orgLeader: expected every, as blocks are not gossiped, got "
-              "'first'");
+              "f.yaml:1: fabric.gossip.orgLeader: expected every, because blocks are not gossiped, "
+              "got 'first'");
 }
 
 TEST(ScenarioLedger, RefusesTimesThatStopTheClockAndCountsThatNoMachineHolds)
@@ -489,8 +488,9 @@ TEST(ScenarioLedger, RelationsAreCheckedAtEveryPointOfASweep)
                             "fabric.BatchSize.AbsoluteMaxBytes: [4MB, 8MB]")),
               "f.yaml:3: fabric.BatchSize.PreferredMaxBytes: expected at most AbsoluteMaxBytes, "
               "4MB, got '8MB'");
-    EXPECT_EQ(ErrorOf(sweep("workload.clients: [4, 1]")),
-              "f.yaml:3: workload.clients: expected a client for each of the workers, 2, got '1'");
+    EXPECT_EQ(
+        ErrorOf(sweep("workload.clients: [4, 1]")),
+        "f.yaml:3: workload.clients: expected at least as many clients as workers, 2, got '1'");
     EXPECT_EQ(ErrorOf(sweep("fabric.policy: [ANY, OR('Org3MSP.peer')]")),
               "f.yaml:3: fabric.policy: expected principals of OrdererMSP, Org1MSP, Org2MSP, got "
               "'Org3MSP'");

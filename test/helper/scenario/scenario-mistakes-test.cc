@@ -120,7 +120,7 @@ TEST(ScenarioMistakes, LargeRunsAreNone)
 TEST(ScenarioMistakes, WhatDoesNotFitIsRefusedWhereItStands)
 {
     ExpectRefusals(
-        {{"fabric:\n  channel: \"My Channel!\"\n" + ROUNDS, "2: fabric.channel", "a lower-case"},
+        {{"fabric:\n  channel: \"My Channel!\"\n" + ROUNDS, "2: fabric.channel", "a lowercase"},
          {DEVICES + "name: ..\n", "2: name", "a name that a folder can have"},
          {DEVICES + "mqtt:\n  bridgedBrokers: 2\n",
           "3: mqtt.bridgedBrokers",

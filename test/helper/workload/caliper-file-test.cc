@@ -327,7 +327,7 @@ TEST(CaliperFile, WarnsOfAPauseThatIsNone)
     EXPECT_EQ(warningsOf("[9, 1]"),
               (std::vector<std::string>{
                   "b.yaml:4: test.rounds[].rateControl.opts.weights: leaves less than 1 s to "
-                  "zero-rate, which then makes no pause: shares are whole seconds"}));
+                  "zero-rate, which then does not pause, because shares are whole seconds"}));
 }
 
 TEST(CaliperFile, WarnsOfARateOfNothing)
@@ -338,7 +338,7 @@ TEST(CaliperFile, WarnsOfARateOfNothing)
     EXPECT_EQ(spec.rounds.at(0).rateControl.GetNumber("tps"), 10); // as Caliper
     EXPECT_EQ(spec.warnings,
               (std::vector<std::string>{"b.yaml:4: test.rounds[].rateControl.opts.tps: Caliper "
-                                        "takes 0 for its default, 10"}));
+                                        "replaces 0 with its default, 10"}));
 }
 
 // One module with an argument for what it does, and assets that another one makes first, as
@@ -391,8 +391,8 @@ TEST(CaliperFile, LetsArgumentsChooseWhatAModuleDoes)
               "s.yaml:6: workload.modules.get.js: expected an argument that the round at b.yaml:4 "
               "has, got 'batch'");
     EXPECT_EQ(refusalOf("{ assets: none, batch: 1 }"),
-              "s.yaml:9: workload.modules.get.js.prepare[].txNumber: expected how many "
-              "transactions, from 1, got 'none'");
+              "s.yaml:9: workload.modules.get.js.prepare[].txNumber: expected a number of "
+              "transactions, at least 1, got 'none'");
 }
 
 TEST(CaliperFile, RefusesATableThatNobodyReads)
@@ -504,8 +504,8 @@ TEST(InlineRounds, RefuseWhatTheirControllerDoesNotRead)
               "s.yaml:6: workload.rounds[].rateControl.opts.tps: expected a known key, got 'tps' "
               "(there is none)");
     EXPECT_EQ(refusalOf("    type: maximum-rate\n    opts: { includeFailed: false }\n"),
-              "s.yaml:6: workload.rounds[].rateControl.opts.includeFailed: expected true, for "
-              "which Caliper takes false too, got 'false'");
+              "s.yaml:6: workload.rounds[].rateControl.opts.includeFailed: expected true, because "
+              "Caliper treats false as true, got 'false'");
     EXPECT_EQ(refusalOf("    type: record-rate\n    opts:\n      pathTemplate: a\n"
                         "      rateController: { type: fixed-rate }\n"
                         "      outputFormat: XML\n"),

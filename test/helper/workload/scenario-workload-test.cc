@@ -168,16 +168,16 @@ TEST(ScenarioLedger, SaysWhereACaliperFileAndItsModulesDoNotFit)
               "bench.yaml:8: test.rounds[].workload.arguments.key: expected this argument of the "
               "operation hot, got ''");
     EXPECT_EQ(folder.ErrorOf("  modules: { lib/create.js: CreateAsset }\n  workers: 4\n"),
-              "s.yaml:5: workload.workers: expected no number of workers, as workload.caliper "
-              "names a file that has it, got '4'");
+              "s.yaml:5: workload.workers: expected no number of workers, because the file in "
+              "workload.caliper sets it, got '4'");
     EXPECT_EQ(
         ErrorOf("fabric: {}\nworkload:\n  caliper: /absent.yaml\n"),
         "f.yaml:3: workload.caliper: expected a file that can be read, got '/absent.yaml' (No "
         "such file or directory)");
     EXPECT_EQ(ErrorOf("fabric: {}\nworkload:\n  modules: { a.js: CreateAsset }\n  rounds: [" +
                       ROUND + "]\n"),
-              "f.yaml:3: workload.modules: expected no table of modules without "
-              "workload.caliper, whose they are, got '{a.js: CreateAsset}'");
+              "f.yaml:3: workload.modules: expected no table of modules without workload.caliper, "
+              "whose modules it describes, got '{a.js: CreateAsset}'");
 }
 
 TEST(ScenarioLedger, KeysSetTheAttributesOfTheWorkloadAndTheCourse)
@@ -208,12 +208,12 @@ TEST(ScenarioLedger, SharesIdentitiesWithinAnOrganization)
               "");
     EXPECT_EQ(ErrorOf(MakeLedger("", "clients: 4, identities: 3,")),
               "f.yaml:2: workload.identities: expected identities whose clients connect to one "
-              "organisation's peers, unlike client1 and client4, got '3'");
+              "organization's peers, unlike client1 and client4, got '3'");
     EXPECT_EQ(ErrorOf(MakeLedger("",
                                  "clients: 9, identities: 1, gateways: [peer1.org1, "
                                  "peer1.org2],")),
               "f.yaml:2: workload.identities: expected identities whose clients connect to one "
-              "organisation's peers, unlike client1 and client2, got '1'");
+              "organization's peers, unlike client1 and client2, got '1'");
 }
 
 TEST(ScenarioLedger, RoundsAreSweptAsAWhole)
