@@ -6,7 +6,6 @@
 
 #include "python-run.h"
 
-#include "ns3/chaincode.h"
 #include "ns3/device-node.h"
 #include "ns3/fabric-client.h"
 #include "ns3/mtp-topic.h"
@@ -197,45 +196,6 @@ class PythonDevice : public DeviceProgram
   private:
     py::object m_part;
     std::shared_ptr<ReceivedPayloads> m_payloads; //!< of all devices with this program
-};
-
-/// The state during one call of a chaincode.
-struct StubHandle
-{
-    ChaincodeStub* stub;
-
-    ChaincodeStub& Get() const
-    {
-        return stub ? *stub
-                    : throw std::logic_error("the state is there only during the chaincode's call");
-    }
-};
-
-class PythonChaincode : public Chaincode
-{
-  public:
-    explicit PythonChaincode(py::object invoke)
-        : m_invoke(std::move(invoke))
-    {
-    }
-
-    ChaincodeResponse Invoke(ChaincodeStub& stub) override
-    {
-        const auto handle = py::cast(StubHandle{&stub});
-        py::list arguments;
-        for (const auto& argument : stub.GetArgs())
-        {
-            arguments.append(PythonRun::ToPython(argument));
-        }
-        const auto answer = Call(m_invoke, handle, arguments);
-        handle.cast<StubHandle&>().stub = nullptr;
-        const auto [isDone, text] =
-            answer ? answer.cast<std::pair<bool, std::string>>() : std::pair(false, std::string());
-        return isDone ? ChaincodeResponse::Success(text) : ChaincodeResponse::Error(text);
-    }
-
-  private:
-    py::object m_invoke;
 };
 
 class PythonVerification : public VerificationStrategy
@@ -452,7 +412,7 @@ Register(PythonRun& run, const std::string& kind, const std::string& name, const
     else if (kind == OWN_CHAINCODES.kind)
     {
         OWN_CHAINCODES.Register(name, [make](Parameters parameters, const std::string& peer) {
-            return std::make_shared<PythonChaincode>(Call(make, parameters, peer));
+            return MakePythonChaincode(Call(make, parameters, peer));
         });
     }
     else if (kind == OWN_VERIFICATIONS.kind)
@@ -549,9 +509,15 @@ BindDevice(py::module_& module)
              WhileOpen(+[](DeviceNode& node,
                            const std::vector<py::bytes>& arguments,
                            bool isReadOnly,
+                           const std::map<std::string, py::bytes>& transient,
+                           const Texts& endorsers,
+                           Text chaincode,
                            Done done) {
-                 node.Invoke({arguments.begin(), arguments.end()},
-                             isReadOnly,
+                 node.Invoke({Texts(arguments.begin(), arguments.end()),
+                              isReadOnly,
+                              {transient.begin(), transient.end()},
+                              endorsers,
+                              chaincode},
                              [done](const TransactionResult& result) {
                                  Call(done,
                                       result.IsSuccess(),
@@ -585,85 +551,6 @@ BindDevice(py::module_& module)
         .def("finish", WhileOpen(+[](DeviceNode& node) { node.Finish(); }))
         .def("is_connected", [](const Handle<DeviceNode>& node) {
             return node.Get() && node.Get()->IsConnected();
-        });
-}
-
-void
-BindState(py::module_& module)
-{
-    using Text = const std::string&;
-    using Pairs = std::vector<std::pair<py::bytes, py::bytes>>;
-    static const auto take = [](const ChaincodeStub::StateIterator& found) {
-        Pairs pairs;
-        while (found->HasNext())
-        {
-            const auto [key, value] = found->Next();
-            pairs.emplace_back(key, value);
-        }
-        found->Close();
-        return pairs;
-    };
-    static const py::handle refusal = py::exception<ChaincodeError>(module, "ChaincodeError");
-    py::register_exception_translator([](std::exception_ptr thrown) {
-        try
-        {
-            std::rethrow_exception(std::move(thrown));
-        }
-        catch (const ChaincodeError& error) // what() would end at a composite key's zero byte
-        {
-            PyErr_SetObject(refusal.ptr(), PythonRun::ToPython(error.GetMessage()).ptr());
-        }
-    });
-    py::class_<StubHandle>(module,
-                           "Stub",
-                           "The state during a chaincode's call; iotledger.State wraps it.")
-        .def("get",
-             [](const StubHandle& stub, Text key) -> std::optional<py::bytes> {
-                 return stub.Get().GetState(key);
-             })
-        .def("put",
-             [](const StubHandle& stub, Text key, const py::bytes& value) {
-                 stub.Get().PutState(key, value);
-             })
-        .def("delete", [](const StubHandle& stub, Text key) { stub.Get().DelState(key); })
-        .def("range",
-             [](const StubHandle& stub, Text start, Text end) {
-                 return take(stub.Get().GetStateByRange(start, end));
-             })
-        .def("composite_range",
-             [](const StubHandle& stub, Text type, const std::vector<std::string>& attributes) {
-                 return take(stub.Get().GetStateByPartialCompositeKey(type, attributes));
-             })
-        .def("composite_key",
-             [](const StubHandle& /* stub */,
-                Text type,
-                const std::vector<std::string>& attributes) {
-                 return ChaincodeStub::CreateCompositeKey(type, attributes);
-             })
-        .def("history",
-             [](const StubHandle& stub, Text key) {
-                 std::vector<std::optional<py::bytes>> values;
-                 const auto found = stub.Get().GetHistoryForKey(key);
-                 while (found->HasNext())
-                 {
-                     const auto write = found->Next();
-                     values.push_back(write.isDelete ? std::nullopt
-                                                     : std::optional<py::bytes>(write.value));
-                 }
-                 found->Close();
-                 return values;
-             })
-        .def("set_event",
-             [](const StubHandle& stub, Text name, const py::bytes& payload) {
-                 stub.Get().SetEvent(name, payload);
-             })
-        .def("proposal", [](const StubHandle& handle) {
-            const auto& stub = handle.Get();
-            const auto time = stub.GetTxTimestamp();
-            return std::tuple(stub.GetTxId(),
-                              stub.GetChannelId(),
-                              static_cast<double>(time.seconds) + time.nanoseconds / 1e9,
-                              py::bytes(stub.GetCreator().ToString()));
         });
 }
 

@@ -30,6 +30,8 @@ namespace iotledger
 
 namespace py = pybind11;
 
+class Chaincode;
+
 /**
  * @brief Gives a thread that has the GIL the use of ns-3, while another thread's run goes without.
  *
@@ -190,6 +192,10 @@ py::object MakePublish(DeviceNode& node,
                        const py::type& ack,
                        const py::tuple& outcomes);
 
+/// @param invoke gets a Stub and the arguments, and returns status, message and payload
+std::shared_ptr<Chaincode> MakePythonChaincode(py::object invoke);
+
+void BindState(py::module_& module);  //!< see python-state.cc, also for the one above
 void BindCheck(py::module_& module);  //!< see python-check.cc
 void BindFuture(py::module_& module); //!< see python-future.cc, also for the two above
 void BindOwnParts(py::module_& module, py::class_<PythonRun>& run);   //!< see python-parts.cc

@@ -31,10 +31,11 @@ if _BUILT.is_dir():
 sys.meta_path.insert(0, _moved.Finder())  # first: an installation may still have the files of an earlier release
 
 __all__ = [
-    "Ack", "Comparison", "Crashed", "Future", "Limit", "Load", "Message", "Node", "Participant", "Refused", "Reply",
-    "Request", "Result", "RunError", "Scenario", "ScenarioError", "Simulation", "State", "SweepError", "Task", "Trace",
-    "Transaction", "Verdict", "Verifier", "World", "compare", "find", "run", "schema", "sweep", "trace_sources",
-    "CriticalPath", "trace",
+    "Ack", "ChaincodeResponse", "ClientIdentity", "Collection", "Comparison", "Crashed", "CriticalPath", "Future",
+    "KeyModification", "Limit", "Load", "Message", "Node", "Page", "Participant", "Refused", "Reply", "Request",
+    "Result", "RunError", "Scenario", "ScenarioError", "Simulation", "State", "SweepError", "Task", "Trace",
+    "Transaction", "Verdict", "Verifier", "World", "compare", "find", "run", "schema", "sweep", "trace",
+    "trace_sources",
 ]
 
 if TYPE_CHECKING:
@@ -42,7 +43,7 @@ if TYPE_CHECKING:
     from ._core import RunError, ScenarioError, schema
     from ._find.limits import Limit, find
     from ._parts.answers import Ack, Message, Refused, Reply, Transaction, Verdict
-    from ._parts.chaincode import State
+    from ._parts.chaincode import ChaincodeResponse, ClientIdentity, Collection, KeyModification, Page, State
     from ._parts.listeners import Trace, trace_sources
     from ._parts.node import Node
     from ._parts.parts import Load, Request
@@ -59,7 +60,7 @@ else:
     _PUBLIC = {name: module for module, names in {
         "_core": "RunError ScenarioError schema",
         "_parts.answers": "Ack Message Refused Reply Transaction Verdict",
-        "_parts.chaincode": "State",
+        "_parts.chaincode": "ChaincodeResponse ClientIdentity Collection KeyModification Page State",
         "_compare.comparison": "Comparison compare",
         "_find.limits": "Limit find",
         "_parts.listeners": "Trace trace_sources",

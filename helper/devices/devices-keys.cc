@@ -122,6 +122,10 @@ DescribeDevices()
             "Name of the organization that issues the devices' identities, such as Org2. They use "
             "its peers as gateways, round-robin, and its first channel. Default: the devices are "
             "assigned round-robin to all organizations."),
+        Structure("devices.*.attributes", Shape::OWN, "a map",
+            "Attributes in the certificates with which the devices call the ledger, such as { "
+            "role: meter }. They override the attributes of the organization's clients.")
+            .Optional(),
     };
     // clang-format on
     section.tables = {DeviceRow::Describe(), PublishRow::Describe()};

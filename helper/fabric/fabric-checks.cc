@@ -6,6 +6,7 @@
 
 #include "fabric-checks.h"
 
+#include "ns3/chaincode-spec.h"
 #include "ns3/fabric-cost-profile.h"
 #include "ns3/profile-warnings.h"
 #include "ns3/run-length.h"
@@ -23,15 +24,13 @@ namespace iotledger
 namespace
 {
 
-/// Checks names by Fabric's rules. Source: Hyperledger Fabric v2.4.3, common/configtx/validator.go
-/// (channels), core/chaincode/lifecycle/scc.go (chaincodes).
+/// Checks the channels' names by Fabric's rules. Source: Hyperledger Fabric v2.4.3,
+/// common/configtx/validator.go.
 void
 CheckNames(const ScenarioPoint& point)
 {
     constexpr std::size_t LONGEST = 249;
     static const TextPattern channelName("[a-z][a-z0-9.-]*");
-    static const TextPattern chaincodeName("[a-zA-Z0-9]+([-_][a-zA-Z0-9]+)*");
-    static const std::set<std::string> systemChaincodes{"cscc", "escc", "lscc", "qscc", "vscc"};
     const std::string& channel = point.GetText("fabric.channel");
     const uint64_t channels = point.GetCount("fabric.channels");
     const std::size_t digits = channels == 1 ? 0 : std::to_string(channels).size();
@@ -41,14 +40,6 @@ CheckNames(const ScenarioPoint& point)
             "fabric.channel",
             "a lowercase letter, then lowercase letters, digits, dots and hyphens, at most " +
                 std::to_string(LONGEST) + " characters including the channel's number");
-    }
-    const std::string& chaincode = point.GetText("fabric.chaincodeName");
-    if (chaincode.size() > LONGEST || !chaincodeName.Matches(chaincode) ||
-        systemChaincodes.count(chaincode) > 0)
-    {
-        point.Refuse("fabric.chaincodeName",
-                     "letters and digits, with single hyphens or underscores between them, and not "
-                     "the name of a system chaincode");
     }
 }
 
@@ -253,6 +244,11 @@ CheckLedger(ScenarioPoint& point)
     CheckNames(point);
     CheckServers(point, servers);
     CheckPolicies(point);
+    CheckChaincodes(point, ledger.organizations);
+    for (const auto& group : point.GetEntries("devices"))
+    {
+        ReadClientAttributes(GetField(group.GetValue(), "attributes"), group.GetName("attributes"));
+    }
     if (clients < ledger.workload.workers)
     {
         point.Refuse("workload.clients",

@@ -32,6 +32,19 @@ DrawNonce(Ptr<UniformRandomVariable> random)
     return SharedBytes(std::move(nonce));
 }
 
+/// Gives a user the attributes that come in turn. @param number of the user, from 1
+void
+AddAttributes(FabricOrganization& organization,
+              const OrganizationSpec& spec,
+              const std::string& user,
+              uint32_t number)
+{
+    if (!spec.attributes.empty())
+    {
+        organization.AddAttributes(user, spec.attributes[(number - 1) % spec.attributes.size()]);
+    }
+}
+
 } // namespace
 
 FabricConsortium::FabricConsortium(const std::vector<OrganizationSpec>& organizations,
@@ -66,6 +79,10 @@ FabricConsortium::Issue(const std::string& organization,
                         FabricRole role,
                         Ptr<Crypto> crypto)
 {
+    if (role == FabricRole::CLIENT && organization != ORDERER_ORGANIZATION)
+    {
+        AddAttributes(*GetOrganization(organization), FindSpec(organization), name, 1);
+    }
     return std::make_shared<const FabricSigner>(
         m_organizations.at(organization)->Issue(name, role, crypto));
 }
@@ -75,6 +92,10 @@ FabricConsortium::IssueUser(const std::string& organization, uint32_t number, Pt
 {
     const auto& role = FindSpec(organization).GetRole(number);
     const auto fabricRole = FindFabricRole(role);
+    AddAttributes(*GetOrganization(organization),
+                  FindSpec(organization),
+                  "User" + std::to_string(number),
+                  number);
     return std::make_shared<const FabricSigner>(m_organizations.at(organization)
                                                     ->Issue("User" + std::to_string(number),
                                                             fabricRole.value_or(FabricRole::CLIENT),

@@ -42,14 +42,15 @@ class FabricConsortium
                      int64_t epoch,
                      Ptr<UniformRandomVariable> random);
 
-    /// @return a new identity for a node or user, certified by @p organization.
+    /// @return a new identity for a node or user, certified by @p organization. A client gets the
+    /// organization's first attributes.
     std::shared_ptr<const FabricSigner> Issue(const std::string& organization,
                                               const std::string& name,
                                               FabricRole role,
                                               Ptr<Crypto> crypto);
 
     /// @return a new identity for a client's user: User1 of @p organization, and so on, with the
-    /// role that comes in turn. @param number of the user, from 1
+    /// role and the attributes that come in turn. @param number of the user, from 1
     std::shared_ptr<const FabricSigner> IssueUser(const std::string& organization,
                                                   uint32_t number,
                                                   Ptr<Crypto> crypto);

@@ -27,6 +27,9 @@ DescribeFabric()
     using namespace keytable;
     // Above any real network, but low enough to set the network up before a run.
     constexpr uint32_t MOST_SERVERS = 1000;
+    const std::vector<std::string> chaincodes{"asset-transfer-basic",
+                                              "iot-service-platform",
+                                              "key-value"};
     SectionDescription section{"fabric", {}};
     // clang-format off
     section.keys = {
@@ -54,6 +57,10 @@ DescribeFabric()
             "Roles that are assigned round-robin to this organization's workload clients: admin, "
             "client, or an organizational unit such as writer, which policies refer to as "
             "'Org1MSP:writer'. Default: client.").Optional(),
+        Structure("fabric.organizations[].attributes", Shape::OWN, "a map, or a list of maps",
+            "Attributes in the certificates of this organization's clients, which a chaincode can "
+            "check, such as { role: auditor }. The maps of a list are assigned round-robin to the "
+            "workload's clients; devices get the first. Default: none.").Optional(),
         Structure("fabric.organizations[].channels", Shape::TEXTS,
             "a list of channels such as [mychannel1]",
             "Channels that the organization is a member of. Its peers join them, and its clients "
@@ -66,7 +73,7 @@ DescribeFabric()
         Own("fabric.channels", Form::COUNT, "1", "Number of channels.").UpTo(MOST_SERVERS),
         Own("fabric.chaincode", Form::CHOICE, "asset-transfer-basic",
             "Chaincode that is deployed on every channel.")
-            .WithChoices({"asset-transfer-basic", "iot-service-platform"})
+            .WithChoices(chaincodes)
             .OrOwn(OWN_CHAINCODES.kind, "chaincodeParameters"),
         OwnParameters("fabric.chaincodeParameters", "the chaincode plug-in"),
         Own("fabric.chaincodeName", Form::TEXT, "none",
@@ -75,6 +82,16 @@ DescribeFabric()
         Own("fabric.policy", Form::TEXT, "MAJORITY",
             "Endorsement policy: ANY, ALL or MAJORITY of the organizations, or a signature policy "
             "such as AND('Org1MSP.peer', 'Org2MSP.peer')."),
+        Structure("fabric.chaincodes", Shape::NAMED, "a map of chaincodes by name",
+            "Further chaincodes that are deployed on every channel, by name. Operations, devices "
+            "and other chaincodes call them by that name.").Optional(),
+        Own("fabric.chaincodes.*.chaincode", Form::CHOICE, "",
+            "The chaincode, as in fabric.chaincode.")
+            .WithChoices(chaincodes).OrOwn(OWN_CHAINCODES.kind, "chaincodeParameters").Required(),
+        OwnParameters("fabric.chaincodes.*.chaincodeParameters", "this chaincode plug-in"),
+        Own("fabric.chaincodes.*.policy", Form::TEXT, "",
+            "Endorsement policy of this chaincode: ANY, ALL or MAJORITY of the organizations, or a "
+            "signature policy. Default: fabric.policy."),
         Structure("fabric.policies", Shape::OWN, "a map",
             "Channel policies by group (Channel, Orderer, Application) and name, such as { "
             "Application: { Readers: ANY Readers } }. Omitted policies have Fabric's defaults."),

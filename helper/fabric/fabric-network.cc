@@ -102,6 +102,14 @@ void
 FabricNetwork::Place(const Settings& settings, HostHelper& hosts)
 {
     m_settings = settings;
+    if (settings.deployments.empty())
+    {
+        const auto makeAny = [make = settings.makeChaincode](const std::string& /* peer */) {
+            return make();
+        };
+        m_settings.deployments.push_back(
+            {settings.chaincode, settings.makeChaincodeFor ? settings.makeChaincodeFor : makeAny});
+    }
     const auto place = [this, &hosts](const std::string& name,
                                       const std::string& role,
                                       const std::string& organization) -> Participant& {
@@ -219,14 +227,38 @@ FabricNetwork::Build(const Settings& settings,
 void
 FabricNetwork::Define(const std::string& channel, FabricGatewayClient::Done done)
 {
+    const auto left = std::make_shared<std::size_t>(m_settings.deployments.size());
+    const auto worst = std::make_shared<std::optional<TransactionResult>>();
+    for (const auto& deployment : m_settings.deployments)
+    {
+        Define(channel, deployment, [left, worst, done](const TransactionResult& result) {
+            if (!*worst || (*worst)->IsSuccess())
+            {
+                *worst = result;
+            }
+            if (--*left == 0)
+            {
+                done(**worst);
+            }
+        });
+    }
+}
+
+void
+FabricNetwork::Define(const std::string& channel,
+                      const Deployment& deployment,
+                      FabricGatewayClient::Done done)
+{
+    const auto policy = deployment.policies.find(channel);
     TransactionRequest request;
     request.channel = channel;
     request.chaincode = LifecycleChaincode::NAME;
     const std::vector<std::string> arguments{"CommitChaincodeDefinition",
-                                             m_settings.chaincode,
+                                             deployment.name,
                                              "1.0",
                                              "1",
-                                             ""}; // the endorsement policy is the channel's
+                                             policy == deployment.policies.end() ? ""
+                                                                                 : policy->second};
     for (const auto& argument : arguments)
     {
         request.arguments.push_back(SharedBytes(argument));
@@ -715,10 +747,13 @@ FabricNetwork::InstallPeers(const std::vector<SharedBytes>& blocks)
         {
             if (m_consortium->IsMember(participant.organization, m_settings.channels[i]))
             {
-                const auto& makeFor = m_settings.makeChaincodeFor;
-                const auto chaincode =
-                    makeFor ? makeFor(participant.environment.name) : m_settings.makeChaincode();
-                peer->Join(blocks[i], {{m_settings.chaincode, "1.0", chaincode}});
+                std::vector<InstalledChaincode> installed;
+                for (const auto& deployment : m_settings.deployments)
+                {
+                    installed.push_back(
+                        {deployment.name, "1.0", deployment.make(participant.environment.name)});
+                }
+                peer->Join(blocks[i], installed);
             }
         }
         participant.environment.node->AddApplication(peer);
@@ -817,6 +852,7 @@ FabricNetwork::InstallAddedClients(Ptr<Transport> transport, int64_t stream)
         for (const auto& user : added.users)
         {
             auto own = environment;
+            GetOrganization(user.organization)->AddAttributes(user.name, user.attributes);
             own.signer = m_consortium->Issue(user.organization,
                                              user.name,
                                              FabricRole::CLIENT,

@@ -35,7 +35,8 @@ class Chaincode;
 
 /**
  * @ingroup iot-ledger
- * @brief A Fabric network: orderers, peers and clients, and channels that all run one chaincode.
+ * @brief A Fabric network: orderers, peers and clients, and channels that all run the same
+ * chaincodes.
  *
  * All orderers serve all channels. Peers join those that their organisation is a member of.
  *
@@ -54,6 +55,16 @@ class Chaincode;
 class FabricNetwork
 {
   public:
+    /// A chaincode that is installed on all peers, and defined on all channels.
+    struct Deployment
+    {
+        std::string name;
+        /// It is called for each peer and channel, with the name of the peer.
+        std::function<std::shared_ptr<Chaincode>(const std::string& peer)> make;
+        /// Its encoded ApplicationPolicy by channel. Without one, the channel's policy applies.
+        std::map<std::string, std::string> policies{};
+    };
+
     struct Settings
     {
         std::vector<OrganizationSpec> organizations;
@@ -76,6 +87,10 @@ class FabricNetwork
         /// Takes the place of makeChaincode, if it is not null. It gets the name of the peer.
         std::function<std::shared_ptr<Chaincode>(const std::string& peer)> makeChaincodeFor{};
         bool hasNodeClients{false}; //!< clients run on Node.js: their windows do not grow
+
+        /// All chaincodes. If it is empty, `chaincode` is the only one, made by the functions
+        /// above.
+        std::vector<Deployment> deployments{};
     };
 
     /// A node of the network with its machine and programs.
@@ -97,6 +112,7 @@ class FabricNetwork
     {
         std::string name;
         std::string organization;
+        ClientAttributes attributes{}; //!< override those of the organization's clients
     };
 
     FabricNetwork();
@@ -147,7 +163,8 @@ class FabricNetwork
                   HostHelper& hosts,
                   int64_t stream);
 
-    /// Has an administrator send the transaction that defines the chaincode on @p channel.
+    /// Has an administrator send the transactions that define the chaincodes on @p channel.
+    /// @param done gets the result of one that failed, or else of the last one
     void Define(const std::string& channel, FabricGatewayClient::Done done);
 
     /// Has its organisation certify the holder of @p identity anew, until @p until in whole
@@ -218,6 +235,9 @@ class FabricNetwork
         Time validUntil{}; //!< when their certificates expire; zero: as the authority has it
     };
 
+    void Define(const std::string& channel,
+                const Deployment& deployment,
+                FabricGatewayClient::Done done);
     const AddedClient& FindAddedClient(const std::string& name) const;
     Participant MakeParticipant(const std::string& name,
                                 const std::string& role,

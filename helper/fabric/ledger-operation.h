@@ -11,6 +11,7 @@
 #include "ns3/fabric-gateway-client.h"
 #include "ns3/workload-operations.h"
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -25,6 +26,7 @@ class LedgerOperation
   public:
     explicit LedgerOperation(const OperationSpec& spec);
 
+    /// @param chaincode is called unless the operation names another one
     /// @param context what the arguments refer to
     TransactionRequest MakeRequest(const std::string& channel,
                                    const std::string& chaincode,
@@ -34,6 +36,9 @@ class LedgerOperation
     std::string m_function;
     std::vector<ArgumentTemplate> m_arguments;
     bool m_isReadOnly;
+    std::map<std::string, ArgumentTemplate> m_transient;
+    std::vector<std::string> m_endorsers;
+    std::string m_chaincode; //!< empty: the one that MakeRequest gets
 };
 
 } // namespace iotledger

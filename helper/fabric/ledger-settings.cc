@@ -7,10 +7,10 @@
 #include "ledger-settings.h"
 
 #include "ns3/asset-transfer-basic.h"
+#include "ns3/chaincode-spec.h"
 #include "ns3/fabric-section.h"
 #include "ns3/iot-service-platform.h"
-
-#include <cctype>
+#include "ns3/key-value-chaincode.h"
 
 namespace ns3
 {
@@ -21,23 +21,6 @@ namespace
 {
 
 constexpr const char* APPLICATION_ENDORSEMENT = "Endorsement"; // the policy of /Channel/Application
-
-/// @return the name that a chaincode is installed by: its own, without a module and as Fabric
-/// allows it.
-std::string
-NameChaincode(const std::string& chaincode)
-{
-    std::string name;
-    for (const char letter : chaincode.substr(chaincode.rfind(':') + 1))
-    {
-        if (std::isalnum(static_cast<unsigned char>(letter)) ||
-            (!name.empty() && name.back() != '-'))
-        {
-            name += std::isalnum(static_cast<unsigned char>(letter)) ? letter : '-';
-        }
-    }
-    return name.empty() || name.back() == '-' ? name + "cc" : name;
-}
 
 ChannelConfig
 MakeChannelConfig(const ScenarioPoint& scenario)
@@ -74,6 +57,22 @@ MakeChannelConfig(const ScenarioPoint& scenario)
     return config;
 }
 
+FabricNetwork::Deployment
+MakeDeployment(const ChaincodeSpec& spec, const FabricNetwork::Settings& network)
+{
+    FabricNetwork::Deployment deployment;
+    deployment.name = spec.name;
+    deployment.make = [spec](const std::string& peer) {
+        const auto shipped = MakeChaincode(spec.source);
+        return shipped ? shipped : OWN_CHAINCODES.Make(spec.source, spec.parameters, peer);
+    };
+    for (const auto& channel : network.channels)
+    {
+        deployment.policies[channel] = spec.EncodePolicy(network.organizations, channel);
+    }
+    return deployment;
+}
+
 } // namespace
 
 FabricNetwork::Settings
@@ -92,17 +91,11 @@ MakeLedgerSettings(const ScenarioPoint& scenario)
     settings.channels =
         MakeChannelNames(scenario.GetText("fabric.channel"), scenario.GetCount("fabric.channels"));
     settings.config = MakeChannelConfig(scenario);
-    const auto& chaincode = scenario.GetText("fabric.chaincode");
-    const auto& name = scenario.GetText("fabric.chaincodeName");
-    settings.chaincode = name == "none" ? NameChaincode(chaincode) : name;
-    settings.makeChaincode = [chaincode] { return MakeChaincode(chaincode); };
-    if (!MakeChaincode(chaincode))
+    for (const auto& spec : ReadChaincodes(scenario))
     {
-        const auto parameters = GetField(scenario.GetValue(), "fabric.chaincodeParameters");
-        settings.makeChaincodeFor = [chaincode, parameters](const std::string& peer) {
-            return OWN_CHAINCODES.Make(chaincode, parameters, peer);
-        };
+        settings.deployments.push_back(MakeDeployment(spec, settings));
     }
+    settings.chaincode = settings.deployments.front().name;
     settings.onlyFirstPeerPulls = scenario.GetText("fabric.gossip.orgLeader") == "first";
     settings.hasTls = scenario.GetText("network.transport") == "tls";
     settings.hasMutualTls = scenario.GetText("network.tls.mutual") == "true";
@@ -119,6 +112,10 @@ MakeChaincode(const std::string& name)
     if (name == "iot-service-platform")
     {
         return std::make_shared<IotServicePlatform>();
+    }
+    if (name == "key-value")
+    {
+        return std::make_shared<KeyValueChaincode>();
     }
     return nullptr;
 }

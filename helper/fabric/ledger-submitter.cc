@@ -6,6 +6,7 @@
 
 #include "ledger-submitter.h"
 
+#include "ns3/caller-identity.h"
 #include "ns3/client-identity.h"
 #include "ns3/simulator.h"
 
@@ -208,6 +209,12 @@ LedgerSubmitter::MakeContext(const RoundSpec& round,
     context.mspId = m_mspIds[client];
     context.identityId = m_identityIds.at(context.client);
     context.identities = &m_identityIds;
+    context.formatId = [this](const std::string& name, bool isNode) {
+        const auto& identity = m_network.GetParticipant(name).environment.signer->GetIdentity();
+        return FormatCallerId(identity.GetCertificate(),
+                              isNode ? CallerIdForm::NODE : CallerIdForm::GO)
+            .value_or("");
+    };
     context.now = Simulator::Now();
     context.seed = m_seed;
     context.arguments = &round.arguments;

@@ -172,6 +172,25 @@ ExpandOrganizations(ScenarioValue& scenario)
     scenario.PutPath(key, std::move(list));
 }
 
+ClientAttributes
+ReadClientAttributes(const ScenarioValue& map, const std::string& name)
+{
+    if (!map.IsMap())
+    {
+        RefuseValue(map, name, "a map of attributes such as { role: auditor }");
+    }
+    ClientAttributes attributes;
+    for (const auto& entry : map.entries)
+    {
+        if (!entry.value.IsScalar())
+        {
+            RefuseValue(entry.value, JoinKey(name, entry.key), "a string as the attribute's value");
+        }
+        attributes[entry.key] = entry.value.text;
+    }
+    return attributes;
+}
+
 std::vector<OrganizationSpec>
 ReadOrganizations(const ScenarioFields& scenario)
 {
@@ -202,6 +221,14 @@ ReadOrganizations(const ScenarioFields& scenario)
         {
             own.policies = ReadPolicies(*policies, entry.GetName("policies"));
             entry.Edit("policies") = WritePolicies(own.policies);
+        }
+        if (const auto* attributes = entry.Find("attributes"))
+        {
+            for (const auto& map :
+                 attributes->IsList() ? attributes->items : std::vector{*attributes})
+            {
+                own.attributes.push_back(ReadClientAttributes(map, entry.GetName("attributes")));
+            }
         }
         for (const auto& role : own.roles)
         {

@@ -11,6 +11,7 @@
 #include "ns3/scenario-value.h"
 
 #include <cstdint>
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -24,6 +25,9 @@ class ScenarioFields;
 
 constexpr const char* ORDERER_ORGANIZATION = "Orderer"; //!< name of the orderers' organisation
 
+/// What a client's certificate says of it to chaincodes, by name. @ingroup iot-ledger
+using ClientAttributes = std::map<std::string, std::string>;
+
 /// An organisation of the consortium that has peers. @ingroup iot-ledger
 struct OrganizationSpec
 {
@@ -33,6 +37,7 @@ struct OrganizationSpec
     PolicyTexts policies{};              //!< those that differ from fabric-samples/test-network
     std::vector<std::string> roles{};    //!< of its workload's clients, in turn; empty: client
     std::vector<std::string> channels{}; //!< that it is a member of; empty: all
+    std::vector<ClientAttributes> attributes{}; //!< of its clients, in turn; empty: they have none
 
     std::string GetNodeName(uint32_t peer) const; //!< @return peer1.org1 …; @param peer from 1
     std::string GetMspId() const;
@@ -43,6 +48,9 @@ struct OrganizationSpec
 /// Writes `fabric.organizations:` as a list of maps, if it is a number or has names as entries.
 /// @throws ScenarioError @ingroup iot-ledger
 void ExpandOrganizations(ScenarioValue& scenario);
+
+/// Reads a map of attributes. @param name its dotted key @throws ScenarioError @ingroup iot-ledger
+ClientAttributes ReadClientAttributes(const ScenarioValue& map, const std::string& name);
 
 /// Reads `fabric.organizations:`. @throws ScenarioError @ingroup iot-ledger
 std::vector<OrganizationSpec> ReadOrganizations(const ScenarioFields& scenario);

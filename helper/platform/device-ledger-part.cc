@@ -54,16 +54,24 @@ class DeviceLedgerPart : public SimulationPart
 
     void AddNodes() override
     {
+        std::map<std::string, ClientAttributes> attributes; // by group
+        for (const auto& group : m_network.scenario.GetEntries("devices"))
+        {
+            attributes[group.GetLabel()] =
+                ReadClientAttributes(GetField(group.GetValue(), "attributes"),
+                                     group.GetName("attributes"));
+        }
         std::size_t number = 0;
         for (const auto& device : m_devices.GetDevices())
         {
             if (const auto& own = device.environment; device.group->usesLedger)
             {
-                m_ledger.GetNetwork().AddClient(
-                    own.name,
-                    {{own.name, GetOrganization(*device.group, number++)}},
-                    own.node,
-                    own.machine);
+                m_ledger.GetNetwork().AddClient(own.name,
+                                                {{own.name,
+                                                  GetOrganization(*device.group, number++),
+                                                  attributes[device.group->name]}},
+                                                own.node,
+                                                own.machine);
             }
         }
     }
@@ -116,18 +124,21 @@ class DeviceLedgerPart : public SimulationPart
     void Equip(DeviceNode& node, const DeviceGroup& group, std::size_t number)
     {
         const auto& name = node.GetName();
-        node.GetAccess().invoke = [this,
-                                   &name,
-                                   client = m_nodes.GetClient(name),
-                                   channel = m_nodes.GetChannels(name).front()](
-                                      const DeviceNode::Texts& arguments,
-                                      bool isReadOnly,
-                                      const auto& done) {
+        node.GetAccess().transact = [this,
+                                     &name,
+                                     client = m_nodes.GetClient(name),
+                                     channel = m_nodes.GetChannels(name).front()](
+                                        const DeviceNode::Invocation& invocation,
+                                        const auto& done) {
+            const auto& arguments = invocation.arguments;
+            const auto& chaincode = invocation.chaincode;
             const TransactionRequest request{
                 channel,
-                m_ledger.GetNetwork().GetChaincode(),
+                chaincode.empty() ? m_ledger.GetNetwork().GetChaincode() : chaincode,
                 std::vector<SharedBytes>(arguments.begin(), arguments.end()),
-                isReadOnly};
+                invocation.isReadOnly,
+                invocation.endorsers,
+                invocation.transient};
             ++m_pending;
             client->Invoke(
                 request,

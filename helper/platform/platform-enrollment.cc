@@ -77,7 +77,7 @@ PlatformEnrollment::Enroll(const std::vector<std::string>& nodes,
         const auto& users = m_ledger.GetNetwork().GetUsers(node);
         for (std::size_t user = 0; user < users.size(); ++user)
         {
-            const auto& [name, organization] = users[user];
+            const auto& [name, organization, attributes] = users[user];
             m_servers[FindServer(organization)]->Register(name, {GetSecret(name)});
             m_pending.emplace(node, user);
             Enroll(node, user);
@@ -122,7 +122,7 @@ PlatformEnrollment::Enroll(const std::string& node, std::size_t user)
         return;
     }
     auto& fabric = m_ledger.GetNetwork();
-    const auto& [name, organization] = fabric.GetUsers(node)[user];
+    const auto& [name, organization, attributes] = fabric.GetUsers(node)[user];
     const auto& server = m_names[FindServer(organization)];
     const auto port = FabricCaServer::PORT;
     auto client = std::make_unique<FabricCaClient>(

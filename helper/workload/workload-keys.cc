@@ -129,6 +129,16 @@ DescribeWorkload()
         Own("workload.operations.*.readOnly", Form::FLAG, "false",
             "true: the call is a query, which one peer evaluates. false: the transaction is "
             "ordered and committed."),
+        Structure("workload.operations.*.transient", Shape::OWN, "a map of strings by name",
+            "Transient data: strings by name, with the same placeholders as the arguments. The "
+            "endorsers see it, but it is not part of the transaction.").Optional(),
+        Structure("workload.operations.*.endorsers", Shape::NAMES,
+            "a list of MSP IDs such as [Org1MSP]",
+            "MSP IDs of the organizations that endorse the transaction. A query through a gateway "
+            "goes to one of them. Default: those that the endorsement policy needs.").Optional(),
+        Own("workload.operations.*.chaincode", Form::TEXT, "",
+            "Name of the chaincode that the operation calls, such as one of fabric.chaincodes. "
+            "Default: that of fabric.chaincode."),
     };
     // clang-format on
     section.tables = {CaliperRow::Describe()};

@@ -61,7 +61,79 @@ const OperationTable SERVICE_PLATFORM{
     {"removeRequest", {"service_broker:Remove", {"${uuid:request}"}, false}},
 };
 
+const std::map<std::string, std::string> SECRET{{"value", "${bytes:100}"}};
+const std::string COLLECTION = "${argument:collection}";
+
+// As above, an operation that creates or deletes keys goes on after its last round.
+const OperationTable KEY_VALUE{
+    {"Noop", {"Noop", {}, true}},
+    {"Put", {"Put", {"key${number}", "${bytes:100}"}, false}},
+    {"PutT", {"PutT", {"key${number}"}, false, SECRET}},
+    {"Put2", {"Put2", {"key${number}", "other${number}", "${bytes:100}"}, false}},
+    {"Get", {"Get", {"key${index}"}, true}},
+    {"GetPut", {"GetPut", {"key${index}", "key${index}", "${bytes:100}"}, false}},
+    {"Del", {"Del", {"key${number}"}, false}},
+    {"CreateAsset", ASSET_TRANSFER.at("CreateAsset")},
+    {"Fill", {"Fill", {"${number}000", "1000"}, false}},
+    {"Range", {"Range", {"k000000", "k000010"}, true}},
+    {"Query", {"Query", {R"({"selector":{"Owner":"o${random:100}"}})"}, true}},
+    {"SetEP", {"SetEP", {"key${index}", "${msp}"}, false}},
+    {"GetEP", {"GetEP", {"key${index}"}, true}},
+    {"PutPrivate", {"PutPrivate", {COLLECTION, "key${number}"}, false, SECRET}},
+    {"GetPrivate", {"GetPrivate", {COLLECTION, "key${index}"}, true}},
+    {"GetPrivateHash", {"GetPrivateHash", {COLLECTION, "key${index}"}, true}},
+    {"DelPrivate", {"DelPrivate", {COLLECTION, "key${number}"}, false}},
+    {"PurgePrivate", {"PurgePrivate", {COLLECTION, "key${number}"}, false}},
+};
+
+/// @param name dotted key of @p value @throws ScenarioError
+void
+CheckTemplate(const ScenarioValue& value, const std::string& name)
+{
+    try
+    {
+        [[maybe_unused]] const ArgumentTemplate checked(value.text);
+    }
+    catch (const std::invalid_argument& error)
+    {
+        RefuseValue(value, name, error.what());
+    }
+}
+
+std::map<std::string, std::string>
+ReadTransient(const ScenarioValue& map, const std::string& name)
+{
+    if (!map.IsMap())
+    {
+        RefuseValue(map, name, "a map of strings by name");
+    }
+    std::map<std::string, std::string> transient;
+    for (const auto& entry : map.entries)
+    {
+        if (!entry.value.IsScalar())
+        {
+            RefuseValue(entry.value,
+                        JoinKey(name, entry.key),
+                        "a string (put JSON in single quotes)");
+        }
+        CheckTemplate(entry.value, JoinKey(name, entry.key));
+        transient[entry.key] = entry.value.text;
+    }
+    return transient;
+}
+
 } // namespace
+
+std::vector<std::string>
+OperationSpec::GetTemplates() const
+{
+    auto texts = arguments;
+    for (const auto& [name, text] : transient)
+    {
+        texts.push_back(text);
+    }
+    return texts;
+}
 
 const OperationTable&
 GetShippedOperations(const std::string& chaincode)
@@ -69,6 +141,7 @@ GetShippedOperations(const std::string& chaincode)
     static const std::map<std::string, OperationTable> shipped{
         {"asset-transfer-basic", ASSET_TRANSFER},
         {"iot-service-platform", SERVICE_PLATFORM},
+        {"key-value", KEY_VALUE},
     };
     static const OperationTable none;
     const auto table = shipped.find(chaincode);
@@ -79,22 +152,27 @@ OperationTable
 ReadOperations(const ScenarioFields& scenario, const std::string& chaincode)
 {
     OperationTable table = GetShippedOperations(chaincode);
+    for (const auto& further : scenario.GetEntries("fabric.chaincodes"))
+    {
+        for (const auto& [name, operation] : GetShippedOperations(further.GetText("chaincode")))
+        {
+            auto& added = table[further.GetLabel() + "/" + name] = operation;
+            added.chaincode = further.GetLabel();
+        }
+    }
     for (const auto& entry : scenario.GetEntries("workload.operations"))
     {
         for (const auto& argument : entry.Find("arguments")->items)
         {
-            try
-            {
-                [[maybe_unused]] const ArgumentTemplate checked(argument.text);
-            }
-            catch (const std::invalid_argument& error)
-            {
-                RefuseValue(argument, entry.GetName("arguments"), error.what());
-            }
+            CheckTemplate(argument, entry.GetName("arguments"));
         }
-        table[entry.GetLabel()] = {entry.GetText("function"),
-                                   entry.GetTexts("arguments"),
-                                   entry.GetFlag("readOnly")};
+        table[entry.GetLabel()] = {
+            entry.GetText("function"),
+            entry.GetTexts("arguments"),
+            entry.GetFlag("readOnly"),
+            ReadTransient(GetField(entry.GetValue(), "transient"), entry.GetName("transient")),
+            entry.GetTexts("endorsers"),
+            entry.FindText("chaincode")};
     }
     return table;
 }
@@ -106,8 +184,21 @@ WriteOperations(const OperationTable& operations)
     for (const auto& [name, operation] : operations)
     {
         const auto* isReadOnly = operation.isReadOnly ? "true" : "false";
-        map.Put(name, WriteTexts({{"function", operation.function}, {"readOnly", isReadOnly}}))
-            .Put("arguments", WriteNames(operation.arguments));
+        auto& entry =
+            map.Put(name, WriteTexts({{"function", operation.function}, {"readOnly", isReadOnly}}));
+        entry.Put("arguments", WriteNames(operation.arguments));
+        if (!operation.transient.empty())
+        {
+            entry.Put("transient", WriteTexts(operation.transient));
+        }
+        if (!operation.endorsers.empty())
+        {
+            entry.Put("endorsers", WriteNames(operation.endorsers));
+        }
+        if (!operation.chaincode.empty())
+        {
+            entry.Put("chaincode", ScenarioValue::MakeScalar(operation.chaincode));
+        }
     }
     return map;
 }

@@ -26,6 +26,11 @@ struct OperationSpec
     std::string function;               //!< of the chaincode
     std::vector<std::string> arguments; //!< texts of ArgumentTemplates
     bool isReadOnly{false};             //!< evaluated by a peer, not ordered
+    std::map<std::string, std::string> transient{}; //!< texts of ArgumentTemplates, by name
+    std::vector<std::string> endorsers{};           //!< MSP IDs; empty: whom the policy needs
+    std::string chaincode{};                        //!< name; empty: that of `fabric.chaincode`
+
+    std::vector<std::string> GetTemplates() const; //!< @return arguments and transient values
 };
 
 using OperationTable = std::map<std::string, OperationSpec>; //!< by name
@@ -38,7 +43,8 @@ using OperationTable = std::map<std::string, OperationSpec>; //!< by name
  */
 const OperationTable& GetShippedOperations(const std::string& chaincode);
 
-/// Reads `workload.operations:`, which add to those of the chaincode, or replace them.
+/// Reads `workload.operations:`, which add to those of the chaincode, or replace them. The
+/// operations of a built-in chaincode in `fabric.chaincodes` are called NAME/OPERATION.
 /// @throws ScenarioError
 OperationTable ReadOperations(const ScenarioFields& scenario, const std::string& chaincode);
 

@@ -33,7 +33,7 @@ FindArguments(const RoundSpec& round, const OperationTable& operations)
     {
         const auto operation = operations.find(name);
         for (const auto& text : operation == operations.end() ? std::vector<std::string>()
-                                                              : operation->second.arguments)
+                                                              : operation->second.GetTemplates())
         {
             const auto found = ArgumentTemplate(text).GetArgumentNames();
             names.insert(found.begin(), found.end());
@@ -80,7 +80,7 @@ CheckClients(const OperationSpec& operation,
              const RoundLocations& locations,
              const std::vector<std::string>& nodes)
 {
-    for (const auto& text : operation.arguments)
+    for (const auto& text : operation.GetTemplates())
     {
         for (const auto& client : ArgumentTemplate(text).GetClientNames())
         {

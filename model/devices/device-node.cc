@@ -262,11 +262,21 @@ DeviceNode::Verify(const std::string& owner,
 void
 DeviceNode::Invoke(const Texts& arguments, bool isReadOnly, Done<TransactionResult> done)
 {
-    Demand(m_access.invoke != nullptr,
+    Invoke(Invocation{arguments, isReadOnly}, std::move(done));
+}
+
+void
+DeviceNode::Invoke(const Invocation& invocation, Done<TransactionResult> done)
+{
+    Demand(m_access.transact || m_access.invoke,
            "a scenario with fabric, and a group of devices with ledger: true");
-    if (m_isRunning)
+    if (m_isRunning && m_access.transact)
     {
-        m_access.invoke(arguments, isReadOnly, Guard(std::move(done)));
+        m_access.transact(invocation, Guard(std::move(done)));
+    }
+    else if (m_isRunning)
+    {
+        m_access.invoke(invocation.arguments, invocation.isReadOnly, Guard(std::move(done)));
     }
 }
 

@@ -75,6 +75,16 @@ class DeviceNode : public Object, public Crashable
     using Row =
         std::vector<std::pair<std::string, std::string>>; //!< cells by the names of their columns
 
+    /// A call of a chaincode.
+    struct Invocation
+    {
+        Texts arguments;                                //!< the name of the function first
+        bool isReadOnly{false};                         //!< it is only evaluated
+        std::map<std::string, std::string> transient{}; //!< is not part of the transaction
+        Texts endorsers{};                              //!< MSP IDs; empty: whom the policy needs
+        std::string chaincode{};                        //!< empty: that of `fabric.chaincode`
+    };
+
     /// What reaches other parts of a simulation. Each is null where the device has no access.
     struct Access
     {
@@ -89,6 +99,8 @@ class DeviceNode : public Object, public Crashable
                            const Texts& arguments,
                            Done<ServiceCall> done)>
             call;
+        /// Takes the place of invoke, if it is not null.
+        std::function<void(const Invocation& invocation, Done<TransactionResult> done)> transact{};
     };
 
     static TypeId GetTypeId();
@@ -129,6 +141,7 @@ class DeviceNode : public Object, public Crashable
     /// Submits a transaction, or evaluates it. @param arguments the name of the chaincode's
     /// function first
     void Invoke(const Texts& arguments, bool isReadOnly, Done<TransactionResult> done);
+    void Invoke(const Invocation& invocation, Done<TransactionResult> done);
 
     /// Asks a service of the platform.
     void Call(const std::string& service,

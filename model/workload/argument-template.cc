@@ -117,7 +117,13 @@ ArgumentTemplate::GetArgumentNames() const
 std::vector<std::string>
 ArgumentTemplate::GetClientNames() const
 {
-    return FindParameters(Kind::IDENTITY);
+    auto names = FindParameters(Kind::IDENTITY);
+    for (const auto kind : {Kind::NODE_ID, Kind::GO_ID})
+    {
+        const auto more = FindParameters(kind);
+        names.insert(names.end(), more.begin(), more.end());
+    }
+    return names;
 }
 
 std::vector<std::string>
@@ -156,6 +162,10 @@ ArgumentTemplate::ParsePlaceholder(const std::string& placeholder)
     {
         return {known->second, parameter};
     }
+    if (name == "nodeId" || name == "goId")
+    {
+        return {name == "nodeId" ? Kind::NODE_ID : Kind::GO_ID, parameter};
+    }
     if (name == "uuid")
     {
         const auto last = parameter.rfind(':');
@@ -173,10 +183,11 @@ ArgumentTemplate::ParsePlaceholder(const std::string& placeholder)
     {
         return {Kind::ARGUMENT, parameter};
     }
-    throw std::invalid_argument("index, number, round, client, msp, identity, identity:NAME, time, "
-                                "uuid, uuid:ROUND, uuid:ROUND:N, random:N, bytes:N or "
-                                "argument:NAME in ${" +
-                                placeholder + "}");
+    throw std::invalid_argument(
+        "index, number, round, client, msp, identity, identity:NAME, nodeId, goId, time, "
+        "uuid, uuid:ROUND, uuid:ROUND:N, random:N, bytes:N or "
+        "argument:NAME in ${" +
+        placeholder + "}");
 }
 
 std::string
@@ -198,6 +209,12 @@ ArgumentTemplate::FillPart(const Part& part, const ArgumentContext& context)
         return context.mspId;
     case Kind::IDENTITY:
         return part.parameter.empty() ? context.identityId : FindIdentity(context, part.parameter);
+    case Kind::NODE_ID:
+    case Kind::GO_ID:
+        return context.formatId
+                   ? context.formatId(part.parameter.empty() ? context.client : part.parameter,
+                                      part.kind == Kind::NODE_ID)
+                   : "";
     case Kind::TIME:
         return FormatTimestamp(context.now);
     case Kind::UUID:

@@ -36,6 +36,8 @@ struct ArgumentContext
     const std::map<std::string, std::string>* identities{
         nullptr};                                 //!< of clients by name; may be null
     std::function<uint64_t(uint64_t bound)> draw; //!< a whole number below @p bound, at random
+    /// Returns a client's ID as a contract in Node.js has it, or else one in Go. It may be null.
+    std::function<std::string(const std::string& client, bool isNode)> formatId{};
 };
 
 /**
@@ -49,6 +51,8 @@ struct ArgumentContext
  *     ${msp}           MSP id of its organisation
  *     ${identity}      what the chaincode knows its identity by
  *     ${identity:NAME} likewise, of the client of this name; nothing if it is not known
+ *     ${nodeId}        what getID() of Fabric's Node.js library returns; also ${nodeId:NAME}
+ *     ${goId}          what GetID() of Fabric's Go library returns; also ${goId:NAME}
  *     ${time}          simulated time as RFC 3339 with nanoseconds, counted from 2026-01-01
  *     ${uuid}          the transaction's UUID (RFC 4122, version 5, of seed, round and index)
  *     ${uuid:ROUND}    that of the transaction with the same index in another round
@@ -87,6 +91,8 @@ class ArgumentTemplate
         RANDOM,   //!< number: the bound
         BYTES,    //!< number: how many
         ARGUMENT, //!< parameter: its name
+        NODE_ID,  //!< parameter: as for IDENTITY
+        GO_ID,    //!< parameter: as for IDENTITY
     };
 
     struct Part

@@ -129,7 +129,10 @@ class Refused(Exception):
     """Raise this in a chaincode or a service handler to return an error response. The run continues."""
 
     def __init__(self, message: str = "refused", status: int = 1):
-        """`status` is the status code of a service's response, from 1. A chaincode always responds with 500."""
+        """`status` is the status code of a service's response, from 1.
+
+        A chaincode responds with `status` if it is at least 400, and otherwise with 500.
+        """
         super().__init__(message)
         if not 0 < abs(status) < 2**31:
             raise ValueError(f"status: expected a code of 32 bits other than 0, got {status}")

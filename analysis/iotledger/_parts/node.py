@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Coroutine
-from typing import Any, Callable, cast
+from typing import Any, Callable, Iterable, Mapping, cast
 
 from .. import _core
 from . import mistakes
@@ -153,16 +153,23 @@ class Node(Participant):
         """
         return self._verify(owner, to_bytes(payload), size_of(size))
 
-    def submit(self, function: str, *arguments: Any) -> Future[Transaction]:
+    def submit(self, function: str, *arguments: Any, transient: Mapping[str, Any] | None = None,
+               endorsers: Iterable[str] = (), chaincode: str = "") -> Future[Transaction]:
         """Submits a transaction to be endorsed, ordered and committed: `await node.submit("report", node.name, 7)`.
 
-        The chaincode receives each argument as a string.
+        The chaincode receives each argument as a string. `transient` is data that the endorsers see, but that is not
+        part of the transaction. `endorsers` are the MSP IDs of the organizations that endorse; by default, the gateway
+        chooses them. `chaincode` is the name of one of `fabric.chaincodes`; the default is `fabric.chaincode`.
         """
-        return self._invoke(function, arguments, False)
+        return self._invoke(function, arguments, False, transient, endorsers, chaincode)
 
-    def evaluate(self, function: str, *arguments: Any) -> Future[Transaction]:
-        """Evaluates a chaincode function on one peer, as a query. Nothing is written to the ledger."""
-        return self._invoke(function, arguments, True)
+    def evaluate(self, function: str, *arguments: Any, transient: Mapping[str, Any] | None = None,
+                 endorsers: Iterable[str] = (), chaincode: str = "") -> Future[Transaction]:
+        """Evaluates a chaincode function on one peer, as a query. Nothing is written to the ledger.
+
+        The options are those of `submit`. The peer belongs to one of the `endorsers`.
+        """
+        return self._invoke(function, arguments, True, transient, endorsers, chaincode)
 
     def call(self, service: str, *arguments: Any, method: str = "PUT") -> Future[Reply]:
         """Requests a platform service: `reply = await node.call("light", "on")`. Arguments are sent as strings."""
@@ -187,14 +194,18 @@ class Node(Participant):
         self._device.verify(_text(owner, "owner"), data, size, lambda *values: future._finish(make_verdict(*values)))
         return future
 
-    def _invoke(self, function: str, arguments: tuple[Any, ...], is_read_only: bool) -> Future[Transaction]:
+    def _invoke(self, function: str, arguments: tuple[Any, ...], is_read_only: bool,
+                transient: Mapping[str, Any] | None, endorsers: Iterable[str], chaincode: str) -> Future[Transaction]:
         future: Future[Transaction] = Future()
         self._count_instant()
 
         def take(ok: bool, code: str, value: bytes, *others: Any) -> None:
             future._finish(Transaction(ok, code, to_text(value), *others))
 
-        self._device.invoke([to_bytes(part) for part in (_text(function, "function"), *arguments)], is_read_only, take)
+        self._device.invoke([to_bytes(part) for part in (_text(function, "function"), *arguments)], is_read_only,
+                            {_text(name, "transient"): to_bytes(value) for name, value in (transient or {}).items()},
+                            [_text(own, "endorsers") for own in ([endorsers] if type(endorsers) is str else endorsers)],
+                            _text(chaincode, "chaincode"), take)
         return future
 
     def _rest(self) -> None:

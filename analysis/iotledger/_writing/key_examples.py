@@ -30,6 +30,8 @@ WRITTEN = {
     "organizations[].name": "Org1", "organizations[].msp": "FarmMSP", "organization": "Org1",
     "organizations[].policies": "{ Writers: \"OR('Org1MSP.admin')\" }", "fabric.channel": "readings",
     "fabric.chaincodeName": "assets", "fabric.policy": "AND('Org1MSP.peer', 'Org2MSP.peer')",
+    "fabric.chaincodes": "{ store: { chaincode: key-value } }", "chaincodes.*.policy": "ANY",
+    "attributes": "{ role: auditor }", "transient": "{ price: '${random:100}' }", "operations.*.chaincode": "store",
     "fabric.policies": "{ Application: { Readers: ANY Readers } }",
     "fabric.acls": "{ event/Block: /Channel/Application/Admins }", "fabric.configtx": "configtx.yaml",
     "fabric.profile": "ChannelUsingRaft", "fabric.ordererProfile": "TwoOrgsOrdererGenesis",

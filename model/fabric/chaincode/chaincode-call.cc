@@ -9,8 +9,10 @@
 #include "fabric-peer.pb.h"
 
 #include "ns3/lifecycle-chaincode.h"
+#include "ns3/signature-policy.h"
 #include "ns3/utf8.h"
 
+#include <algorithm>
 #include <functional>
 #include <optional>
 #include <utility>
@@ -36,9 +38,6 @@ IsText(const std::string& text)
     return GetUtf8Prefix(text) == text.size();
 }
 
-// shim/stub.go: a range without a start begins behind the composite keys.
-const std::string FIRST_SIMPLE_KEY = "\x01";
-
 /**
  * @brief Both ends of a query between a chaincode and its peer. The peer collects results into
  * pages. The chaincode takes them one by one, and fetches the next page when it takes the last one.
@@ -58,10 +57,13 @@ class PagedIterator : public ChaincodeIterator<T>
     /// @param source returns the peer's next result, or none after the last one
     /// @param fetched is called with each page that goes to the chaincode
     /// @param closed is called when the chaincode closes the iterator
-    PagedIterator(Source source, Fetched fetched, std::function<void()> closed)
+    /// @param limit of all results, if they go in one message; 0: they go a page at a time
+    PagedIterator(Source source, Fetched fetched, std::function<void()> closed, uint32_t limit = 0)
         : m_source(std::move(source)),
           m_fetched(std::move(fetched)),
-          m_closed(std::move(closed))
+          m_closed(std::move(closed)),
+          m_limit(limit > 0 ? limit : ChaincodeContainer::QUERY_LIMIT),
+          m_pageSize(limit > 0 ? limit : ChaincodeContainer::PAGE_SIZE)
     {
         Fetch();
     }
@@ -90,13 +92,18 @@ class PagedIterator : public ChaincodeIterator<T>
         m_closed();
     }
 
+    uint32_t GetTotal() const //!< @return how many results the peer has read so far
+    {
+        return m_total;
+    }
+
   private:
     void Fetch()
     {
         m_page = std::exchange(m_pending, {});
         m_position = 0;
         m_hasMore = false;
-        while (m_total < ChaincodeContainer::QUERY_LIMIT)
+        while (m_total < m_limit)
         {
             auto result = m_source();
             if (!result)
@@ -104,7 +111,7 @@ class PagedIterator : public ChaincodeIterator<T>
                 break;
             }
             m_total++;
-            if (m_page.size() == ChaincodeContainer::PAGE_SIZE)
+            if (m_page.size() == m_pageSize)
             {
                 m_pending.push_back(std::move(*result));
                 m_hasMore = true;
@@ -118,6 +125,8 @@ class PagedIterator : public ChaincodeIterator<T>
     Source m_source;
     Fetched m_fetched;
     std::function<void()> m_closed;
+    uint32_t m_limit;
+    uint32_t m_pageSize;
     std::vector<T> m_page;    //!< the chaincode has them
     std::vector<T> m_pending; //!< the peer has read them ahead
     std::size_t m_position{0};
@@ -151,7 +160,8 @@ ChaincodeCall::Run(bool isInit, std::string& failure)
             "chaincode definition for '" + m_name + "' exists, but chaincode is not installed";
         return {};
     }
-    if (!m_transaction.running.insert(m_name).second)
+    const auto instance = m_name + "/" + GetChannelId();
+    if (!m_transaction.running.insert(instance).second)
     {
         failure = "execute failed: txid: " + GetTxId() + "(" + GetChannelId() + ") exists";
         return {};
@@ -179,7 +189,7 @@ ChaincodeCall::Run(bool isInit, std::string& failure)
         response = ChaincodeResponse::Error("failed to marshal response: " + NO_TEXT);
     }
     FinishWriteBatch();
-    m_transaction.running.erase(m_name);
+    m_transaction.running.erase(instance);
     m_transaction.counts.bytesOut += response.message.size() + response.payload.size() +
                                      m_eventName.size() + m_eventPayload.size();
     return response;
@@ -225,6 +235,7 @@ ChaincodeCall::PutState(const std::string& key, std::string value)
         throw ChaincodeError("key must not be an empty string");
     }
     CheckEncoding(key);
+    BeginWrite("PUT_STATE");
     CountWrite(key, m_transaction.counts.puts);
     m_transaction.counts.bytesOut += key.size() + value.size();
     m_transaction.simulator.PutState(m_name, key, std::move(value));
@@ -234,6 +245,7 @@ void
 ChaincodeCall::DelState(const std::string& key)
 {
     CheckEncoding(key);
+    BeginWrite("DEL_STATE");
     CountWrite(key, m_transaction.counts.deletes);
     m_transaction.counts.bytesOut += key.size();
     m_transaction.simulator.DeleteState(m_name, key);
@@ -257,38 +269,64 @@ ChaincodeCall::FinishWriteBatch()
     m_batch.reset();
 }
 
-ChaincodeStub::StateIterator
-ChaincodeCall::GetStateByRange(const std::string& start, const std::string& end)
-{
-    const auto& first = start.empty() ? FIRST_SIMPLE_KEY : start;
-    for (const auto* key : {&first, &end})
-    {
-        CheckEncoding(*key);
-        if (!key->empty() && key->front() == '\0')
-        {
-            throw ChaincodeError("first character of the key [" + *key +
-                                 "] contains a null character which is not allowed");
-        }
-    }
-    return QueryRange(first, end);
-}
-
-ChaincodeStub::StateIterator
-ChaincodeCall::GetStateByPartialCompositeKey(const std::string& objectType,
-                                             const std::vector<std::string>& attributes)
-{
-    const auto start = CreateCompositeKey(objectType, attributes);
-    return QueryRange(start, start + LAST_UTF8_CHARACTER);
-}
-
 ChaincodeStub::Page
 ChaincodeCall::Query(const StateQuery& query)
 {
-    if (query.rich || query.pageSize != 0 || !query.collection.empty())
+    for (const auto* text : {&query.start, &query.end, &query.bookmark})
+    {
+        CheckEncoding(*text);
+    }
+    if (query.IsPaginated() && query.collection.empty()) // a collection's queries have no pages
+    {
+        if (m_transaction.hasWritten) // tx_simulator.go, with its spelling
+        {
+            FailRequest(query.rich ? "GET_QUERY_RESULT" : "GET_STATE_BY_RANGE",
+                        "txid [" + GetTxId() +
+                            "]: unsuppored transaction. Paginated queries are "
+                            "supported only in a read-only transaction");
+        }
+        m_transaction.hasReadPage = true;
+    }
+    if (query.rich || !query.collection.empty())
     {
         return ChaincodeStub::Query(query);
     }
-    return {QueryRange(query.start, query.end), 0, {}};
+    return QueryRange(query);
+}
+
+CallerIdentity
+ChaincodeCall::GetCaller() const
+{
+    auto caller = CallerIdentity::Read(GetCreator());
+    if (!caller)
+    {
+        throw ChaincodeError("failed to parse the certificate of the transaction's creator");
+    }
+    return std::move(*caller);
+}
+
+std::string
+ChaincodeCall::EncodePolicy(const std::string& text) const
+{
+    try
+    {
+        return SignaturePolicy::Parse(text).Encode().ToString();
+    }
+    catch (const PolicyError& error)
+    {
+        throw ChaincodeError("invalid policy [" + text + "]: " + error.what());
+    }
+}
+
+std::string
+ChaincodeCall::DescribePolicy(const std::string& policy) const
+{
+    const auto decoded = SignaturePolicy::Decode(SharedBytes(policy));
+    if (!decoded)
+    {
+        throw ChaincodeError("the validation parameter is not a signature policy");
+    }
+    return decoded->ToString();
 }
 
 SharedBytes
@@ -382,15 +420,23 @@ ChaincodeCall::InvokeChaincode(const std::string& name, const std::vector<std::s
     std::string failure;
     ChaincodeResponse response;
     const auto& isAllowed = m_transaction.proposal.isAllowed;
+    // core/chaincode/handler.go, ParseName: NAME:VERSION/CHANNEL, where the version is ignored.
+    const auto called = name.substr(0, name.find_first_of(":/"));
+    const auto slash = name.find('/');
+    const auto channel = slash == std::string::npos ? "" : name.substr(slash + 1);
+    if (!channel.empty() && channel != GetChannelId())
+    {
+        response = InvokeOnChannel(channel, called, args, failure);
+    }
     // core/chaincode/handler.go, checkACL: a caller without access learns nothing of the chaincode.
-    if (name != LifecycleChaincode::NAME && isAllowed && !isAllowed(CHAINCODE_TO_CHAINCODE))
+    else if (called != LifecycleChaincode::NAME && isAllowed && !isAllowed(CHAINCODE_TO_CHAINCODE))
     {
         failure =
             std::string("failed evaluating policy on signed data for ") + CHAINCODE_TO_CHAINCODE;
     }
     else
     {
-        response = ChaincodeCall(m_transaction, name, args).Run(false, failure);
+        response = ChaincodeCall(m_transaction, called, args).Run(false, failure);
     }
     if (!failure.empty())
     {
@@ -399,6 +445,52 @@ ChaincodeCall::InvokeChaincode(const std::string& name, const std::vector<std::s
                 "INVOKE_CHAINCODE failed: transaction ID: " + GetTxId() + ": " + failure};
     }
     return response;
+}
+
+ChaincodeResponse
+ChaincodeCall::InvokeOnChannel(const std::string& channel,
+                               const std::string& name,
+                               const std::vector<std::string>& args,
+                               std::string& failure)
+{
+    auto proposal = m_transaction.proposal;
+    const auto* other = proposal.enter ? m_transaction.proposal.enter(channel, proposal) : nullptr;
+    if (!other)
+    {
+        failure = "failed to find ledger for channel: " + channel;
+        return {};
+    }
+    if (proposal.isAllowed && !proposal.isAllowed(CHAINCODE_TO_CHAINCODE))
+    {
+        failure =
+            std::string("failed evaluating policy on signed data for ") + CHAINCODE_TO_CHAINCODE;
+        return {};
+    }
+    auto transaction = other->Begin(proposal);
+    transaction.counts = m_transaction.counts;
+    transaction.running = m_transaction.running;
+    auto response = ChaincodeCall(transaction, name, args).Run(false, failure);
+    m_transaction.counts = transaction.counts;
+    return response;
+}
+
+void
+ChaincodeCall::FailRequest(const char* request, const std::string& reason) const
+{
+    throw ChaincodeError(request + (" failed: transaction ID: " + GetTxId()) + ": " + reason);
+}
+
+void
+ChaincodeCall::BeginWrite(const char* request)
+{
+    if (m_transaction.hasReadPage) // tx_simulator.go, with its spelling
+    {
+        FailRequest(request,
+                    "txid [" + GetTxId() +
+                        "]: unsuppored transaction. Transaction has already "
+                        "performed a paginated query. Writes are not allowed");
+    }
+    m_transaction.hasWritten = true;
 }
 
 void
@@ -432,17 +524,31 @@ ChaincodeCall::IsDefined()
                                             LifecycleChaincode::GetSequenceKey(m_name));
 }
 
-ChaincodeStub::StateIterator
-ChaincodeCall::QueryRange(const std::string& start, const std::string& end)
+ChaincodeStub::Page
+ChaincodeCall::QueryRange(const StateQuery& query)
 {
-    auto& counts = m_transaction.counts;
-    counts.bytesOut += start.size() + end.size();
-    auto range = m_transaction.simulator.GetStateRange(m_name, start, end);
-    auto source = [range]() mutable -> std::optional<KeyValue> {
+    m_transaction.counts.bytesOut += query.start.size() + query.end.size() + query.bookmark.size();
+    const auto& start = query.bookmark.empty() ? query.start : query.bookmark;
+    auto range = m_transaction.simulator.GetStateRange(m_name, start, query.end);
+    auto page = SendResults(query, [range]() mutable -> std::optional<KeyValue> {
         auto next = range.Next();
         return next ? std::make_optional(KeyValue{std::move(next->key), std::move(next->value)})
                     : std::nullopt;
-    };
+    });
+    if (query.IsPaginated())
+    {
+        // The bookmark is the next key, which is not added to the read set (stateleveldb.go).
+        auto rest = m_transaction.ledger.GetState().FindRange(m_name, start, query.end);
+        std::advance(rest.begin, page.count);
+        page.bookmark = rest.begin == rest.end ? "" : rest.begin->second->first;
+    }
+    return page;
+}
+
+ChaincodeStub::Page
+ChaincodeCall::SendResults(const StateQuery& query, std::function<std::optional<KeyValue>()> source)
+{
+    auto& counts = m_transaction.counts;
     auto fetched = [&counts](const std::vector<KeyValue>& page) {
         counts.rangePages++;
         counts.rangeResults += page.size();
@@ -451,9 +557,16 @@ ChaincodeCall::QueryRange(const std::string& start, const std::string& end)
             counts.bytesIn += result.key.size() + result.value.size();
         }
     };
-    return std::make_unique<PagedIterator<KeyValue>>(std::move(source), fetched, [&counts] {
-        counts.closes++;
-    });
+    // handler.go, calculateTotalReturnLimit
+    constexpr auto MOST = static_cast<int32_t>(ChaincodeContainer::QUERY_LIMIT);
+    const auto limit = query.pageSize > 0 ? std::min(query.pageSize, MOST) : MOST;
+    auto results = std::make_unique<PagedIterator<KeyValue>>(
+        std::move(source),
+        fetched,
+        [&counts] { counts.closes++; },
+        query.IsPaginated() ? limit : 0);
+    const auto count = query.IsPaginated() ? static_cast<int32_t>(results->GetTotal()) : 0;
+    return {std::move(results), count, {}};
 }
 
 } // namespace iotledger

@@ -10,6 +10,7 @@
 #include "ns3/chaincode-container.h"
 #include "ns3/tx-simulator.h"
 
+#include <functional>
 #include <set>
 #include <string>
 #include <vector>
@@ -27,7 +28,9 @@ struct ChaincodeTransaction
     const FabricLedger& ledger;
     TxSimulator simulator;
     ChaincodeCounts counts;
-    std::set<std::string> running; //!< names of the chaincodes that have not returned yet
+    std::set<std::string> running; //!< NAME/CHANNEL of the chaincodes that have not returned yet
+    bool hasWritten{false};
+    bool hasReadPage{false}; //!< by a paginated query
 };
 
 /**
@@ -57,10 +60,6 @@ class ChaincodeCall : public ChaincodeStub
     void DelState(const std::string& key) override;
     void StartWriteBatch() override;
     void FinishWriteBatch() override;
-    StateIterator GetStateByRange(const std::string& start, const std::string& end) override;
-    StateIterator GetStateByPartialCompositeKey(
-        const std::string& objectType,
-        const std::vector<std::string>& attributes) override;
     HistoryIterator GetHistoryForKey(const std::string& key) override;
     const SharedBytes& GetCreator() const override;
     const std::string& GetTxId() const override;
@@ -72,6 +71,9 @@ class ChaincodeCall : public ChaincodeStub
                                       const std::vector<std::string>& args) override;
     Page Query(const StateQuery& query) override;
     SharedBytes GetSignedProposal() const override;
+    CallerIdentity GetCaller() const override;
+    std::string EncodePolicy(const std::string& text) const override;
+    std::string DescribePolicy(const std::string& policy) const override;
 
   private:
     /// Throws a ChaincodeError unless @p text can be sent to the peer.
@@ -79,7 +81,24 @@ class ChaincodeCall : public ChaincodeStub
 
     bool IsDefined();
     void CountWrite(const std::string& key, uint32_t& single);
-    StateIterator QueryRange(const std::string& start, const std::string& end);
+
+    /// Throws the peer's error. @param request type of the shim's message, such as PUT_STATE
+    [[noreturn]] void FailRequest(const char* request, const std::string& reason) const;
+
+    /// Every write begins with this. It throws if the transaction has to be read-only.
+    void BeginWrite(const char* request);
+
+    Page QueryRange(const StateQuery& query);
+
+    /// @return what the peer sends of the results in @p source, and counts it: one page if @p query
+    /// is paginated, else all, a message at a time. The caller adds the bookmark.
+    Page SendResults(const StateQuery& query, std::function<std::optional<KeyValue>()> source);
+
+    /// Runs a chaincode on another channel, and discards its reads and writes.
+    ChaincodeResponse InvokeOnChannel(const std::string& channel,
+                                      const std::string& name,
+                                      const std::vector<std::string>& args,
+                                      std::string& failure);
 
     ChaincodeTransaction& m_transaction;
     const std::string& m_name;

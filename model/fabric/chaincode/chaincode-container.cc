@@ -34,15 +34,16 @@ ChaincodeContainer::Install(const std::string& name,
     m_chaincodes[name] = {version, std::move(chaincode)};
 }
 
+ChaincodeTransaction
+ChaincodeContainer::Begin(const Proposal& proposal) const
+{
+    return {*this, proposal, m_ledger, TxSimulator(m_ledger.GetState()), {}, {}};
+}
+
 ChaincodeContainer::Result
 ChaincodeContainer::Execute(const Proposal& proposal) const
 {
-    ChaincodeTransaction transaction{*this,
-                                     proposal,
-                                     m_ledger,
-                                     TxSimulator(m_ledger.GetState()),
-                                     {},
-                                     {}};
+    auto transaction = Begin(proposal);
     ChaincodeCall call(transaction, proposal.chaincode, proposal.arguments);
     std::string failure;
     auto response = call.Run(proposal.isInit, failure);

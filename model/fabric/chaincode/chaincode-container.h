@@ -22,6 +22,8 @@ namespace ns3
 namespace iotledger
 {
 
+struct ChaincodeTransaction;
+
 /// What passed between a peer and a chaincode during one call, which decides the call's cost.
 struct ChaincodeCounts
 {
@@ -29,7 +31,7 @@ struct ChaincodeCounts
     uint32_t puts{0};
     uint32_t deletes{0};
     uint32_t writeBatches{0}; //!< of puts and deletes that are not counted above
-    uint32_t rangePages{0};   //!< of up to 100 results
+    uint32_t rangePages{0};   //!< of up to 100 results, or of a paginated query
     uint32_t rangeResults{0};
     uint32_t historyPages{0}; //!< of up to 100 results
     uint32_t closes{0};       //!< of iterators
@@ -79,6 +81,11 @@ class ChaincodeContainer
         std::function<bool(const std::string& resource)> isAllowed;
 
         std::function<SharedBytes()> encode{}; //!< returns the SignedProposal; may be null
+
+        /// Changes a copy of this proposal into one for another channel of the peer. It returns the
+        /// chaincodes of that channel, or null if the peer has not joined it. It may be null.
+        std::function<const ChaincodeContainer*(const std::string& channel, Proposal& copy)>
+            enter{};
     };
 
     struct Result
@@ -104,6 +111,8 @@ class ChaincodeContainer
 
   private:
     friend class ChaincodeCall;
+
+    ChaincodeTransaction Begin(const Proposal& proposal) const;
 
     struct Installed
     {

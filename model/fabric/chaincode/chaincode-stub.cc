@@ -136,6 +136,12 @@ ChaincodeError::what() const noexcept
     return m_message.c_str();
 }
 
+bool
+ChaincodeStub::StateQuery::IsPaginated() const
+{
+    return pageSize != 0 || !bookmark.empty(); // handler.go, isMetadataSetForPagination
+}
+
 ChaincodeStub::~ChaincodeStub() = default;
 
 void
@@ -152,6 +158,19 @@ ChaincodeStub::Page
 ChaincodeStub::Query(const StateQuery& /* query */)
 {
     RefuseMissing("this query");
+}
+
+ChaincodeStub::StateIterator
+ChaincodeStub::GetStateByRange(const std::string& start, const std::string& end)
+{
+    return Query(MakeRangeQuery(start, end)).results;
+}
+
+ChaincodeStub::StateIterator
+ChaincodeStub::GetStateByPartialCompositeKey(const std::string& objectType,
+                                             const std::vector<std::string>& attributes)
+{
+    return Query(MakeCompositeQuery(objectType, attributes)).results;
 }
 
 ChaincodeStub::Page
@@ -260,6 +279,24 @@ SharedBytes
 ChaincodeStub::GetSignedProposal() const
 {
     return SharedBytes();
+}
+
+CallerIdentity
+ChaincodeStub::GetCaller() const
+{
+    RefuseMissing("client identities");
+}
+
+std::string
+ChaincodeStub::EncodePolicy(const std::string& /* text */) const
+{
+    RefuseMissing("policies");
+}
+
+std::string
+ChaincodeStub::DescribePolicy(const std::string& /* policy */) const
+{
+    RefuseMissing("policies");
 }
 
 std::string

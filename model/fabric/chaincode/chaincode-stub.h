@@ -7,6 +7,7 @@
 #ifndef CHAINCODE_STUB_H
 #define CHAINCODE_STUB_H
 
+#include "ns3/caller-identity.h"
 #include "ns3/shared-bytes.h"
 
 #include <cstdint>
@@ -118,6 +119,8 @@ class ChaincodeStub
         std::optional<std::string> rich; //!< a CouchDB query in JSON, in place of the range
         int32_t pageSize{0};             //!< 0: no pagination
         std::string bookmark;            //!< where the page begins; empty: it is the first
+
+        bool IsPaginated() const; //!< @return whether it has a page size or a bookmark
     };
 
     /// The results of a query. Without pagination, only `results` is set.
@@ -145,12 +148,11 @@ class ChaincodeStub
 
     /// @return the keys from @p start up to, but not including, @p end, with their values. An empty
     /// @p start stands for the first key, an empty @p end for no end. Composite keys are left out.
-    virtual StateIterator GetStateByRange(const std::string& start, const std::string& end) = 0;
+    virtual StateIterator GetStateByRange(const std::string& start, const std::string& end);
 
     /// @return the composite keys of this type that begin with these attributes, with their values.
-    virtual StateIterator GetStateByPartialCompositeKey(
-        const std::string& objectType,
-        const std::vector<std::string>& attributes) = 0;
+    virtual StateIterator GetStateByPartialCompositeKey(const std::string& objectType,
+                                                        const std::vector<std::string>& attributes);
 
     /// @return all writes of a key, latest first.
     virtual HistoryIterator GetHistoryForKey(const std::string& key) = 0;
@@ -164,12 +166,14 @@ class ChaincodeStub
     /// Sets the one event of the transaction; a later call replaces it.
     virtual void SetEvent(const std::string& name, std::string payload) = 0;
 
-    /// Runs another chaincode of this channel within this transaction. If the peer refuses, the
-    /// response has status 500 and the reason as its payload.
+    /// Runs another chaincode within this transaction. If the peer refuses, the response has status
+    /// 500 and the reason as its payload.
+    /// @param name `NAME`, or `NAME/CHANNEL` for another channel of the peer. What a chaincode
+    /// reads and writes on another channel is not part of the transaction.
     virtual ChaincodeResponse InvokeChaincode(const std::string& name,
                                               const std::vector<std::string>& args) = 0;
 
-    /// Sends @p query to the peer as it is. The next methods check their keys and call this.
+    /// Sends @p query to the peer as it is. The other queries check their keys and call this.
     virtual Page Query(const StateQuery& query);
 
     /// As in Fabric, a transaction that reads a page may not write.
@@ -224,6 +228,14 @@ class ChaincodeStub
 
     /// @return the encoded SignedProposal; empty unless a peer received one
     virtual SharedBytes GetSignedProposal() const;
+
+    /// @return what the certificate in GetCreator() says of the client
+    virtual CallerIdentity GetCaller() const;
+
+    /// @return the validation parameter for a policy such as `AND('Org1MSP.peer', 'Org2MSP.peer')`
+    virtual std::string EncodePolicy(const std::string& text) const;
+    /// @return a validation parameter as such a text
+    virtual std::string DescribePolicy(const std::string& policy) const;
 
     /// @return U+0000 type U+0000 attribute U+0000 …; throws if a part is not UTF-8 or holds
     /// U+0000 or U+10FFFF

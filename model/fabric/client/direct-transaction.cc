@@ -110,8 +110,22 @@ void
 DirectTransaction::Plan(const DiscoveredChannel& channel)
 {
     const auto draw = [this](uint32_t bound) { return m_direct.Draw(bound); };
+    // DiscoveryHandler.js, requiredOrgs: named organizations take the place of the policy's plan.
+    std::map<std::string, std::vector<DiscoveredChannel::Peer>> named;
+    EndorsementPlan::Layout required;
+    for (const auto& mspId : m_request.endorsingOrganizations)
+    {
+        required[mspId] = 1;
+    }
+    for (const auto& peer : channel.peers)
+    {
+        if (required.count(peer.mspId) > 0)
+        {
+            named[peer.mspId].push_back(peer);
+        }
+    }
     EndorsementPlan::Groups groups;
-    for (const auto& [name, endorsers] : channel.groups)
+    for (const auto& [name, endorsers] : required.empty() ? channel.groups : named)
     {
         auto sorted = endorsers;
         DiscoveredChannel::Sort(sorted, draw);
@@ -121,7 +135,11 @@ DirectTransaction::Plan(const DiscoveredChannel& channel)
             m_endorsers.push_back(endorser.name);
         }
     }
-    if (channel.layouts.size() > MAX_LISTED_LAYOUTS)
+    if (!required.empty())
+    {
+        m_plan.emplace(std::vector{required}, std::move(groups));
+    }
+    else if (channel.layouts.size() > MAX_LISTED_LAYOUTS)
     {
         // The client keeps what it has discovered until it crashes, which ends this transaction.
         m_plan.emplace(std::move(groups),

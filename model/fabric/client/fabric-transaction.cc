@@ -77,6 +77,7 @@ FabricTransaction::MakeSignedProposal()
     fields.channel = m_request.channel;
     fields.chaincode = m_request.chaincode;
     fields.arguments = m_request.arguments;
+    fields.transient = m_request.transient;
     fields.creator = m_signer->GetIdentity().Serialize();
     const auto nonce =
         m_client->m_environment.crypto->GetRandomBytes().Take(24); // crypto.NonceSize

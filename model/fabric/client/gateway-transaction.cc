@@ -39,6 +39,10 @@ GatewayTransaction::Propose(const fabric::SignedProposal& proposal, Time cost)
         request.set_transaction_id(m_result.transactionId);
         request.set_channel_id(m_request.channel);
         *request.mutable_proposed_transaction() = proposal;
+        for (const auto& organization : m_request.endorsingOrganizations)
+        {
+            request.add_target_organizations(organization);
+        }
         Ask("/gateway.Gateway/Evaluate",
             EncodeMessage(request),
             costs.evaluate + cost,

@@ -7,6 +7,7 @@
 #include "cryptogen-authority.h"
 
 #include "ns3/abort.h"
+#include "ns3/caller-identity.h"
 #include "ns3/certificate-request.h"
 #include "ns3/ecdsa-signature.h"
 #include "ns3/openssl-keys.h"
@@ -67,6 +68,17 @@ MakeKeyIdentifier(EVP_PKEY* key)
     return SharedBytes(Sha256Digest(info.Slice(info.GetSize() - POINT_SIZE))).ToHex();
 }
 
+/// @return the extension with what a chaincode may learn of its caller (Fabric CA,
+/// lib/attrmgr/attrmgr.go).
+std::pair<const char*, std::string>
+MakeAttributeExtension(const std::map<std::string, std::string>& attributes)
+{
+    nlohmann::json json;
+    json["attrs"] = attributes;
+    const auto text = json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+    return {CallerIdentity::ATTRIBUTES_OID, "DER:" + SharedBytes(text).ToHex()};
+}
+
 bool
 IsWanted(const SharedBytes& signature)
 {
@@ -122,6 +134,10 @@ CryptogenAuthority::Issue(const Leaf& leaf)
     {
         form.extensions.emplace_back("subjectAltName", ListAlternativeNames(leaf.hosts));
     }
+    if (!leaf.attributes.empty())
+    {
+        form.extensions.emplace_back(MakeAttributeExtension(leaf.attributes));
+    }
     const auto key = MakeKey();
     const auto certificate = m_maker.Make(form, key.get(), &m_self);
     return {{EncodeCertificate(certificate.get())}, EncodeKeyPair(key.get()).privateKey};
@@ -132,11 +148,8 @@ CryptogenAuthority::Certify(const CertificateRequest& request,
                             const std::string& unit,
                             int64_t notAfter)
 {
-    // What a chaincode may learn of its caller: lib/attrmgr/attrmgr.go.
-    const nlohmann::json attributes{
-        {"attrs",
-         {{"hf.Affiliation", ""}, {"hf.EnrollmentID", request.commonName}, {"hf.Type", unit}}}};
-    const auto text = attributes.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+    const auto attributes = MakeAttributeExtension(
+        {{"hf.Affiliation", ""}, {"hf.EnrollmentID", request.commonName}, {"hf.Type", unit}});
     const CertificateForm form{{MakeAttribute("OU", unit), MakeAttribute("CN", request.commonName)},
                                m_notBefore,
                                std::min(notAfter, m_notBefore + LIFETIME),
@@ -144,7 +157,7 @@ CryptogenAuthority::Certify(const CertificateRequest& request,
                                 {"basicConstraints", "critical,CA:FALSE"},
                                 {"subjectKeyIdentifier", "hash"},
                                 {"authorityKeyIdentifier", "keyid:always"},
-                                {"1.2.3.4.5.6.7.8.1", "DER:" + SharedBytes(text).ToHex()}}};
+                                {attributes.first, attributes.second}}};
     const auto key = DecodePublicKey(request.publicKey, EC_KEY);
     NS_ABORT_MSG_IF(!key, "a certificate needs a key on P-256");
     return EncodeCertificate(m_maker.Make(form, key.get(), &m_self).get());

@@ -10,6 +10,7 @@
 #include "ns3/certificate-authority.h"
 #include "ns3/certificate-maker.h"
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -43,6 +44,7 @@ class CryptogenAuthority
         std::vector<std::string> hosts; //!< DNS names and addresses
         bool isForTls;
         int64_t notAfter{0}; //!< [s] since 1970-01-01 UTC; 0: as all certificates
+        std::map<std::string, std::string> attributes{}; //!< for chaincodes; empty: no extension
     };
 
     /// @param organization such as "org1.example.com" @param name such as "ca.org1.example.com"

@@ -75,15 +75,35 @@ FabricOrganization::Issue(const std::string& name,
     {
         units.push_back(unit);
     }
-    return MakeSigner(m_authority->Issue({GetCommonName(name, role), units, {}, false}),
-                      std::move(crypto));
+    const auto commonName = GetCommonName(name, role);
+    return MakeSigner(
+        m_authority->Issue({commonName, units, {}, false, 0, FindAttributes(commonName)}),
+        std::move(crypto));
+}
+
+void
+FabricOrganization::AddAttributes(const std::string& name,
+                                  const std::map<std::string, std::string>& attributes)
+{
+    for (const auto& attribute : attributes)
+    {
+        m_attributes[GetCommonName(name, FabricRole::CLIENT)].insert(attribute);
+    }
+}
+
+std::map<std::string, std::string>
+FabricOrganization::FindAttributes(const std::string& commonName) const
+{
+    const auto found = m_attributes.find(commonName);
+    return found == m_attributes.end() ? std::map<std::string, std::string>() : found->second;
 }
 
 FabricSigner
 FabricOrganization::Renew(const FabricIdentity& identity, int64_t notAfter, Ptr<Crypto> crypto)
 {
+    const auto& name = identity.GetCommonName();
     return MakeSigner(
-        m_authority->Issue({identity.GetCommonName(), identity.GetUnits(), {}, false, notAfter}),
+        m_authority->Issue({name, identity.GetUnits(), {}, false, notAfter, FindAttributes(name)}),
         std::move(crypto));
 }
 

@@ -11,6 +11,7 @@
 #include "ns3/fabric-signer.h"
 #include "ns3/msp-definition.h"
 
+#include <map>
 #include <memory>
 #include <string>
 
@@ -63,6 +64,11 @@ class FabricOrganization
                        Ptr<Crypto> crypto,
                        const std::string& unit = "");
 
+    /// Has the certificates that Issue and Renew make for the user @p name carry attributes, in
+    /// Fabric CA's extension. An attribute that the user has already keeps its value.
+    void AddAttributes(const std::string& name,
+                       const std::map<std::string, std::string>& attributes);
+
     /// Certifies the holder of @p identity anew, with a new key. @param notAfter when the new
     /// certificate expires, [s] since 1970-01-01 UTC
     FabricSigner Renew(const FabricIdentity& identity, int64_t notAfter, Ptr<Crypto> crypto);
@@ -94,6 +100,7 @@ class FabricOrganization
   private:
     FabricSigner MakeSigner(CertifiedKey key, Ptr<Crypto> crypto) const;
     std::string GetCommonName(const std::string& name, FabricRole role) const;
+    std::map<std::string, std::string> FindAttributes(const std::string& commonName) const;
 
     Settings m_settings;
     std::unique_ptr<CryptogenAuthority> m_authority;
@@ -102,6 +109,7 @@ class FabricOrganization
     SharedBytes m_tlsRoot;
     std::vector<SharedBytes> m_revoked; //!< DER certificates
     SharedBytes m_revocationList;
+    std::map<std::string, std::map<std::string, std::string>> m_attributes; //!< by common name
 };
 
 } // namespace iotledger

@@ -49,6 +49,23 @@ MakeCall(const UnpackedProposal& up)
     return call;
 }
 
+/// Makes @p call one for a chaincode of another @p channel, whose own MSPs and policies judge the
+/// client (core/chaincode/handler.go, HandleInvokeChaincode). That check's CPU time is left out.
+const ChaincodeContainer*
+Enter(PeerChannel& channel,
+      const fabric::SignedProposal& proposal,
+      ChaincodeContainer::Proposal& call)
+{
+    const SignedBytes claimed{call.creator,
+                              ToBytes(proposal.proposal_bytes()),
+                              ToBytes(proposal.signature())};
+    call.channel = channel.GetName();
+    call.isAllowed = [&channel, claimed](const std::string& resource) {
+        return channel.Authorize(claimed, resource).identity != nullptr;
+    };
+    return &channel.kept.chaincodes;
+}
+
 /// Names in @p response the chaincodes whose endorsement policies the transaction must meet
 /// (endorser.go, buildChaincodeInterest).
 void
@@ -176,6 +193,10 @@ Endorser::Simulate(const JobPtr& job)
         return job->channel->IsAllowed(job->creator, resource);
     };
     call.encode = [&job] { return ToBytes(job->proposal.SerializeAsString()); };
+    call.enter = [this, &job](const std::string& name, ChaincodeContainer::Proposal& copy) {
+        const auto other = m_channels.find(name);
+        return other == m_channels.end() ? nullptr : Enter(*other->second, job->proposal, copy);
+    };
     job->result = job->channel->kept.chaincodes.Execute(call);
     if (!job->result.isFound)
     {

@@ -68,6 +68,12 @@ MakeProposal(const ProposalFields& fields)
     fabric::Proposal proposal;
     proposal.set_header(header.SerializeAsString());
     proposal.set_payload(payload.SerializeAsString());
+    for (const auto& [name, value] : fields.transient) // one by one: a protobuf map has no order
+    {
+        fabric::ChaincodeProposalPayload entry;
+        (*entry.mutable_transient_map())[name] = value;
+        entry.AppendToString(proposal.mutable_payload());
+    }
     return EncodeMessage(proposal);
 }
 

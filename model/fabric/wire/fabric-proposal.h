@@ -13,6 +13,7 @@
 #include "ns3/shared-bytes.h"
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -49,6 +50,7 @@ struct ProposalFields
     std::string nonce;                  //!< 24 B
     int64_t seconds{0};                 //!< since 1970 [s]
     int32_t nanoseconds{0};             //!< [ns]
+    std::map<std::string, std::string> transient{};
 };
 
 /// @return hexadecimal SHA-256 of nonce and creator (protoutil.ComputeTxID).

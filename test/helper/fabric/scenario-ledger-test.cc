@@ -433,7 +433,7 @@ TEST(ScenarioLedger, RefusesKeysThatDoNotGoTogether)
               "orderers' organization, got 'orderer'");
     EXPECT_EQ(ErrorOf(MakeLedger("chaincode: fabcar", "")),
               "f.yaml:1: fabric.chaincode: expected one of asset-transfer-basic, "
-              "iot-service-platform, got 'fabcar'");
+              "iot-service-platform, key-value, got 'fabcar'");
     EXPECT_EQ(
         ErrorOf(MakeLedger("", "workers: 3, clients: 2,")),
         "f.yaml:2: workload.clients: expected at least as many clients as workers, 3, got '2'");

@@ -120,7 +120,8 @@ TEST(ArgumentTemplate, NamesOtherClientsIdentities)
 TEST(ArgumentTemplate, RefusesWhatItDoesNotKnow)
 {
     const std::string all =
-        "index, number, round, client, msp, identity, identity:NAME, time, uuid, uuid:ROUND, "
+        "index, number, round, client, msp, identity, identity:NAME, nodeId, goId, time, "
+        "uuid, uuid:ROUND, "
         "uuid:ROUND:N, random:N, bytes:N or argument:NAME in ${";
     EXPECT_EQ(ErrorOfTemplate("${indx}"), all + "indx}");
     EXPECT_EQ(ErrorOfTemplate("${index:3}"), all + "index:3}");
