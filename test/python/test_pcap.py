@@ -44,7 +44,7 @@ OWN_SMALL = {"broker-crash": {"network.fidelity": "packet", "traffic.publishers.
              "platform-scale": {"platform.duration": "20s", "platform.providers.count": 3}}
 
 # An operation of each chaincode that needs no other before it.
-LEDGER_OPERATIONS = {"asset-transfer-basic": "CreateAsset",
+LEDGER_OPERATIONS = {"asset-transfer-basic": "CreateAsset", "key-value": "Put",
                      "iot-service-platform": "registerDevice"}
 
 WARNING, ERROR = 0x600000, 0x800000  # Wireshark's severities, epan/proto.h

@@ -39,7 +39,9 @@ def python_names() -> Iterator[str]:
         yield name
         members = {name: value}
         if inspect.isclass(value):
-            members = {f"{name}.{member}": getattr(value, member) for member in vars(value) if member[0] != "_"}
+            owners = [value, *(base for base in value.__mro__[1:] if base.__name__.startswith("_"))]  # private bases
+            members = {f"{name}.{member}": getattr(value, member)
+                       for owner in owners for member in vars(owner) if member[0] != "_"}
             yield from members
         for member, function in members.items():
             if inspect.isfunction(function) or inspect.ismethod(function):

@@ -19,6 +19,7 @@ OPERATIONS = {
                              "getService", "getAllServices", "request", "respond", "getRequest",
                              "getAllRequests", "removeRequest", "deregisterService",
                              "deregisterDevice"),
+    "key-value": ("Noop", "Put", "PutT", "Put2", "CreateAsset", "Get", "GetPut", "Range", "Del"),
 }
 MOST_TRANSACTIONS = 60  # of a round
 RECORDING = "first-<C>"  # of a round that is replayed, for each worker
@@ -47,6 +48,8 @@ class LedgerDraw(Draw):
             self.organizations = [{**own, "peers": 1} for own in organizations]
             base["fabric.organizations"] = source.choice((len(organizations), [own["name"] for own in organizations]))
         base["workload.rounds"] = self._rounds(chaincode)
+        if self.chance(0.25):
+            self._add_chaincode(base)
         super().__init__(source, base)
         self.peers = [f"peer{peer}.{organization['name'].lower()}"
                       for organization in self.organizations
@@ -59,6 +62,17 @@ class LedgerDraw(Draw):
                               self.peers + self.orderers + self.clients),
             "workload.gateways": lambda: self.some(self.peers), "faults": self._faults,
             "fabric.policy": self._policy})
+
+    def _add_chaincode(self, base: dict[str, Any]) -> None:
+        """A second chaincode with its own policy, and a round that sends it transient data, perhaps through a third."""
+        policy = self.source.choice(("ANY", "ALL", "MAJORITY", self._policy()))
+        base["fabric.chaincodes"] = {"store": {"chaincode": "key-value", "policy": policy},
+                                     "front": {"chaincode": "key-value"}}
+        call = self.source.choice(({"chaincode": "store", "function": "PutT", "arguments": ["k${random:9}"]},
+                                   {"chaincode": "front", "function": "Call", "arguments": ["store", "PutT", "k"]}))
+        endorsers = self.some([f"{own['name']}MSP" for own in self.organizations]) if self.chance(0.5) else []
+        base["workload.operations"] = {"secret": {**call, "transient": {"v": "${uuid}"}, "endorsers": endorsers}}
+        base["workload.rounds"].append(self._round("secret"))
 
     def _rounds(self, chaincode: str) -> list[dict[str, Any]]:
         known = self.known = OPERATIONS[chaincode]
