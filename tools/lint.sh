@@ -61,7 +61,7 @@ lint_case() { # lint_case FILE [COMMAND]
         echo "<testcase name=\"$1\"/>"
     else
         echo "<testcase name=\"$1\"><failure/></testcase>"
-        echo "iot-ledger: $1 is not as the checks want it" >&2
+        echo "iot-ledger: $1 fails the checks" >&2
     fi
 }
 

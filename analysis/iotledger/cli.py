@@ -50,7 +50,7 @@ def main(arguments: Sequence[str] | None = None, run_point: str = RUN_POINT) -> 
     except KeyboardInterrupt:
         print("interrupted", file=sys.stderr)
     except MemoryError:
-        print("iot-ledger: this machine's memory is too small for it", file=sys.stderr)
+        print("iot-ledger: this machine does not have enough memory", file=sys.stderr)
     except BrokenPipeError:
         _drop_output()  # who reads has seen enough, as `head`
     except OSError as error:

@@ -63,15 +63,15 @@ def test_peers_are_compared_and_every_goal_is_judged(bench, tmp_path, capfd):
     cases = [said["case"] for said in found["measurements"]]
     assert (cases.count(bench_peers.TWO_CORES), cases.count(bench_peers.MILLION)) == (2, 1)
     page = (tmp_path / "peers.md").read_text(encoding="utf-8")
-    assert "| a message, 10,000 devices, beside SimGrid | 2.50 µs | 102.00 µs | 0.025 |" in page
-    assert "| the same, beside a run without --cores | 5.00 s | 8.00 s | 1.60 times as fast |" in page
+    assert "| a message, 10,000 devices, compared with SimGrid | 2.50 µs | 102.00 µs | 0.025 |" in page
+    assert "| the same, compared with a run without --cores | 5.00 s | 8.00 s | 1.60 times as fast |" in page
     for text in (page, capfd.readouterr().out):
         assert "the median of 2" in text and "SimGrid version 3.4, GCC 1.2" in text
 
 
 def test_two_cores_that_are_too_slow_miss_their_goal(bench, capfd):
     assert bench(two=6) == 0
-    assert "missed     1.50  speed of one run on two cores" in capfd.readouterr().out
+    assert "missed     1.50  speedup of --cores 2" in capfd.readouterr().out
 
 
 def test_two_cores_must_write_the_tables_of_one(bench, capfd):

@@ -128,7 +128,7 @@ def test_what_runs_warn_of_is_said_once_after_them(quick, scenario, capfd):
 
 def test_a_node_that_is_not_there_is_not_recorded_in_silence(scenario, capfd):
     assert call("run", scenario, "--set", "sweep={}", "--pcap-nodes", "broker,device9") == 0
-    assert ("warning: --pcap-nodes: no node with packets is called device9, none of that name is recorded"
+    assert ("warning: --pcap-nodes: no node with packets is called device9, so nothing is recorded for that name"
             in capfd.readouterr().err)
 
 
@@ -196,7 +196,7 @@ def test_runs_of_another_build_are_named_and_stay_when_asked(quick, tmp_path, mo
     assert "warning" not in capfd.readouterr().err and stamps("results/one") == before
     assert call("run", "one.yaml") == 0
     assert capfd.readouterr().err.startswith(
-        "warning: results/one: 1 finished run of another build of the program is made anew; --keep ")
+        "warning: results/one: 1 finished run of another build of the program is repeated; --keep ")
     assert stamps("results/one") != before
 
 
@@ -266,7 +266,7 @@ def test_failed_runs_are_named_and_exit_code_is_1(scenario, capfd):
 
 def test_a_run_in_which_nothing_worked_says_why_each_time(scenario, capfd):
     command = ["run", scenario, "--set", "sweep={}", "--set", "test.lose=3"]
-    said = "failed: nothing worked: none of 3 operations completed: 3 timeout"
+    said = "failed: no operation succeeded: none of 3 operations completed: 3 timeout"
     assert call(*command) == 1
     assert capfd.readouterr().err.splitlines()[-1] == said
     made = stamps("results/fake-sweep")
@@ -278,7 +278,8 @@ def test_a_run_in_which_nothing_worked_says_why_each_time(scenario, capfd):
 def test_points_at_which_nothing_worked_are_a_warning_if_others_did(scenario, capfd):
     assert call("run", scenario, "--set", "sweep={test.lose: [0, 2, 3]}") == 0
     assert capfd.readouterr().err.splitlines()[1:] == [
-        "3 of 3 runs finished", "warning: nothing worked at 0003-lose=3: none of 3 operations completed: 3 timeout"]
+        "3 of 3 runs finished",
+        "warning: no operation succeeded at 0003-lose=3: none of 3 operations completed: 3 timeout"]
 
 
 def write_table(path, columns, rows):
@@ -479,7 +480,7 @@ def test_bench_compares_medians_and_judges_its_goals(tmp_path, monkeypatch, capf
     monkeypatch.setattr(bench, "PROGRAMS", folder)
     assert call("bench", "verification", "--out", tmp_path / "out", "--repetitions", 1) == 0
     said = capfd.readouterr()
-    assert said.out.count("holds") == 4 and "missed" not in said.out
+    assert said.out.count("\nmet ") == 4 and "missed" not in said.out
     found = json.loads((tmp_path / "out" / "bench.json").read_text(encoding="utf-8"))
     at = {row["devices"]: row for row in found["rows"]}
     assert at[2000]["ours_us"] == pytest.approx(30)
@@ -525,7 +526,7 @@ def test_bench_of_a_ledger_takes_the_set_up_off(tmp_path, monkeypatch, capfd):
     monkeypatch.setattr(bench_ledger, "PROGRAMS", ledger_program(tmp_path, "0.001", 4, 0.9))
     assert call("bench", "ledger", "--out", tmp_path / "out", "--repetitions", 2) == 0
     said = capfd.readouterr()
-    assert said.out.count("holds") == 4 and "missed" not in said.out
+    assert said.out.count("\nmet ") == 4 and "missed" not in said.out
     assert "CPU of the paper's run [s], at most 10" in said.out
     found = json.loads((tmp_path / "out" / "ledger.json").read_text(encoding="utf-8"))
     assert [row["us"] for row in found["rows"]] == pytest.approx([1000] * 3)
@@ -594,9 +595,9 @@ def test_bench_of_scale_takes_the_set_up_off_a_round(tmp_path, monkeypatch, capf
     assert rows["a million devices verify"]["cpu_s"] == pytest.approx(120)
     assert rows["a round of 100,000 devices"]["cpu_s"] == pytest.approx(2)
     held = {goal["goal"]: (goal["value"], goal["holds"]) for goal in found["goals"]}
-    assert held["CPU of a round by messages over that by packets, at most"] == (pytest.approx(0.1), True)
-    assert held["CPU of a ledger by messages over that by packets, at most"] == (1, False)
-    value, holds = held["time of a sweep on 2 cores to that of its CPU shared by them, at most"]
+    assert held["CPU of a round at message level relative to packet level, at most"] == (pytest.approx(0.1), True)
+    assert held["CPU of a ledger at message level relative to packet level, at most"] == (1, False)
+    value, holds = held["time of a sweep on 2 cores relative to its CPU time per core, at most"]
     assert value > 1.9 and not holds
     assert len(found["measurements"]) == 22  # the longest once
     assert "missed     1.00  CPU of a ledger" in capfd.readouterr().out
@@ -605,7 +606,7 @@ def test_bench_of_scale_takes_the_set_up_off_a_round(tmp_path, monkeypatch, capf
 @pytest.mark.parametrize("text, said", [
     (None, "is not built; run ./iot-ledger bench"),
     ("#!/bin/sh\necho broken >&2\nexit 3\n", "verification-round: exit code 3: broken"),
-    ("#!/bin/sh\necho no figures\n", "did not say what it measured")])
+    ("#!/bin/sh\necho no figures\n", "did not print its measurements")])
 def test_bench_programs_that_fail_are_named(tmp_path, monkeypatch, capfd, text, said):
     if text:
         path = tmp_path / "verification-round"

@@ -157,7 +157,7 @@ def test_runs_fail_in_one_line_when_the_scheduler_goes(tmp_path):
     own.end()
     said = process.communicate(timeout=LIMIT)[1].splitlines()
     assert process.returncode == 1
-    assert "failed: 0001 run1: lost, as the executor has gone" in said and len(said) == 4
+    assert "failed: 0001 run1: lost, because the executor has stopped" in said and len(said) == 4
 
 
 def test_a_scheduler_that_is_no_use_is_named_before_anything_changes(tmp_path):

@@ -198,4 +198,5 @@ def test_the_table_counts_what_holds():
 
     fabric.print_findings(findings, text)
 
-    assert f"{sum(row.holds for row in findings)} of {len(findings)} hold" in text.getvalue()
+    assert f"{sum(row.holds for row in findings)} of {len(findings)} agree" in text.getvalue()
+    assert "relative to" in text.getvalue() and "beside" not in text.getvalue()

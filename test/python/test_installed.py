@@ -99,7 +99,7 @@ def test_commands_that_need_the_sources_say_so(command, prefix, tmp_path):
                           check=False)
 
     assert (done.returncode, done.stderr.count("\n")) == (2, 1)
-    assert "in the folder of the sources" in done.stderr
+    assert "in the source directory" in done.stderr
 
 
 def test_ones_own_program_by_cmake(prefix, tmp_path):

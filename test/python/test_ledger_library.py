@@ -48,4 +48,4 @@ def test_a_ledger_is_built_and_loaded_when_a_scenario_has_one(tmp_path):
 
 def test_a_ledger_that_cannot_be_built_is_told(tmp_path):
     done = read(tmp_path, "ledger_library.DRIVER = ledger_library.DRIVER.with_name('nowhere')\n" + LEDGER)
-    assert done.stderr.splitlines()[-1] == "ImportError: the library of ledgers could not be built"
+    assert done.stderr.splitlines()[-1] == "ImportError: the ledger library could not be built"

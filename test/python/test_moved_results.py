@@ -141,7 +141,7 @@ def test_a_sweep_of_files_goes_on_with_the_defaults_that_it_began_with(study):
 
     make_older(study / "results", change)
 
-    with pytest.warns(UserWarning, match="goes on with the defaults that it began with"):
+    with pytest.warns(UserWarning, match="continues with its original defaults"):
         assert begin(study / "scenario.yaml", study / "results", keep=True) == []
         append(study / "late.py", "# edited\n")  # the study's modules count, not their copies
         assert begin(study / "scenario.yaml", study / "results", keep=True) == [(1, 1), (2, 1)]
@@ -197,7 +197,7 @@ def test_a_result_that_replaces_another_leaves_none_of_its_copies_and_no_users_f
     assert not (study / "results/inputs").exists()
 
     write(study / "mine", {"inputs/code/plant.py": "mine"})
-    with pytest.raises(FileExistsError, match="not a result's"):
+    with pytest.raises(FileExistsError, match="does not belong to a result"):
         begin(study / "scenario.yaml", study / "mine", replace=True)
     assert (study / "mine/inputs/code/plant.py").read_text() == "mine"
 

@@ -153,7 +153,7 @@ def test_a_script_may_run_the_scenario_that_names_it(folder):
                                      "print(len(il.run('plant.yaml').devices), len(il.sweep('plant.yaml').devices))\n")
 
     assert python("plant.py", cwd=folder).communicate() == ("8 8\n", "")
-    assert "begins a run when it is imported" in command("run", "plant.yaml", cwd=folder)[1]
+    assert "starts a run when it is imported" in command("run", "plant.yaml", cwd=folder)[1]
 
 
 def test_a_module_of_a_package_imports_its_neighbours(folder):
@@ -169,7 +169,7 @@ def test_a_module_of_a_package_imports_its_neighbours(folder):
 
 
 @pytest.mark.parametrize("old, new, words", [
-    ("plant:meter", "plan:meter", "expected a module beside the scenario or on Python's path, got 'plan:meter'"),
+    ("plant:meter", "plan:meter", "expected a module next to the scenario or on Python's path, got 'plan:meter'"),
     ("plant:meter", "plant:metre", "expected a function or class of that module, got 'plant:metre' (it has meter)"),
     ("count: 2", "parameters: { perod: 1s }", "expected something that takes (node, perod=…), got 'plant:meter'"),
 ])
@@ -259,7 +259,7 @@ def test_an_exception_ends_the_run_with_its_traceback_and_the_next_run_is_right(
 @pytest.mark.parametrize("line, error, words", [
     ("await node.publish('a/#')", ValueError, "without wildcards"),
     ("await node.publish('a', qos=3)", ValueError, "qos 0, 1 or 2"),
-    ("await node.publish('a', object())", TypeError, "what JSON can say"),
+    ("await node.publish('a', object())", TypeError, "JSON-serializable value"),
     ("await node.publish('a', size='1GB')", ValueError, "at most 268,000,000 B"),
     ("await node.subscribe('a/#/b')", ValueError, "topic filter"),
     ("await node.sleep(-1)", ValueError, "a time from 0"),

@@ -80,7 +80,7 @@ def test_an_earlier_result_has_an_answer_and_can_be_judged(stored):
     assert all(0 <= check.value < 3600 for (check,) in result.answer.checks.values())
 
 
-@pytest.mark.filterwarnings("ignore:.*goes on with the defaults")
+@pytest.mark.filterwarnings("ignore:.*continues with its original defaults")
 def test_a_question_and_a_requirement_keep_the_runs_of_an_earlier_release(stored):
     scenario = il.Scenario.load(stored / "sweep.yaml")
     for key, value in {"question": "Why?", "answer": ["loss"], "require": "loss < 1%"}.items():

@@ -91,7 +91,7 @@ def test_the_table_counts_what_holds():
     comparison.print_table([Comparison("t", "q", "c", "s", 1.0, value, 10, "fitted")
                             for value in (1.05, 2.0)], text)
 
-    assert "fitted: 1 of 2 values within their limit" in text.getvalue()
+    assert "fitted: 1 of 2 values within their tolerance" in text.getvalue()
     assert "+100.0 %" in text.getvalue()
 
 
@@ -152,5 +152,5 @@ def assert_the_doc_shows(found):
 def test_the_tables_in_the_doc_are_what_the_command_finds(tmp_path, capsys):
     assert cli.main(["reproduce", "mqtt", "--out", str(tmp_path)]) == 0
 
-    assert "values within their limit" in capsys.readouterr().out
+    assert "values within their tolerance" in capsys.readouterr().out
     assert_the_doc_shows(pd.read_csv(tmp_path / "mqtt" / "comparison.csv"))

@@ -265,7 +265,7 @@ def test_a_sweep_goes_on_though_a_key_is_newer(quick, tmp_path, written, is_fini
         warnings.simplefilter("error")
         run_sweep(tmp_path, ONE, keep=True)
     assert stamps(out) == before and Result(out).operations["protocol"].eq("mtp").all()
-    with pytest.warns(UserWarning, match="1 finished run of another build of the program is made anew; --keep"):
+    with pytest.warns(UserWarning, match="1 finished run of another build of the program is repeated; --keep"):
         run_sweep(tmp_path, ONE)
     assert stamps(out) != before
 
@@ -280,12 +280,12 @@ def test_a_sweep_goes_on_though_a_default_has_changed(quick, fake, tmp_path, mon
     stored._table.cache_clear()
     before = stamps(out)
     change = r"\(keyVerification.protocol: older there, mtp here\)"
-    with pytest.warns(UserWarning, match=f"goes on with the defaults that it began with {change}"):
+    with pytest.warns(UserWarning, match=f"continues with its original defaults {change}"):
         run_sweep(tmp_path, ONE, keep=True)
     assert stamps(out) == before
     with pytest.raises(FileExistsError, match="protocol: older there, sscp here"):  # somebody wants another one
         run_sweep(tmp_path, ONE.replace("rounds: 1", "rounds: 1, protocol: sscp"))
-    with pytest.warns(UserWarning, match=f"made anew; defaults have changed since {change}"):
+    with pytest.warns(UserWarning, match=f"repeated; defaults have changed since {change}"):
         run_sweep(tmp_path, ONE)
     assert stamps(out) != before
     assert "protocol: mtp" in (out / "scenario.yaml").read_text(encoding="utf-8")

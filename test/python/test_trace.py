@@ -390,7 +390,7 @@ def test_a_program_of_a_script_is_passed_again():
     scenario = {"devices": {"duration": "5s", "zebra": {"program": zebra}, "ant": {"program": zebra}}}
     result = il.run(scenario)
 
-    with pytest.raises(ValueError, match="only its script has"):
+    with pytest.raises(ValueError, match="exists only in its script"):
         il.trace(result)
     assert il.trace(result, scenario=scenario).latency_s == result.publishes["latency_s"].max()
 

@@ -158,7 +158,7 @@ def test_check_runs_alone_are_judged():
 
     missed = [(row.source, row.item) for row in rows if row.is_judged and not row.holds]
     assert missed == [("b-timeout-1s", "throughput")]
-    assert "missed: b-timeout-1s, throughput" in stream.getvalue()
+    assert "out of tolerance: b-timeout-1s, throughput" in stream.getvalue()
     assert "3 of 4 rates, latencies and block sizes of check runs within 10 %" in stream.getvalue()
 
 

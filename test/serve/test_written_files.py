@@ -33,7 +33,7 @@ def test_files_that_cannot_grow_are_told_at_once_and_end_the_run_in_one_line(tmp
     with Served(tmp_path, SCENARIO, "--mqtt", 0) as served:
         resource.prlimit(served.process.pid, resource.RLIMIT_FSIZE, (10, 10))
         Client(served.port, "guest").send(packet(0x30, text("t") + bytes(100)))
-        assert "warning: the recording ends here, as its file cannot be written" in next(
+        assert "warning: the recording ends here, because its file cannot be written" in next(
             line for line in served.process.stderr if "warning" in line)
 
         served.process.send_signal(signal.SIGINT)

@@ -36,17 +36,15 @@ class Traces:
     def check(self, scenario: Any) -> None:
         """Whether a scenario has what is to be written. @throws ValueError"""
         if self.messages and not scenario.has("keyVerification"):
-            raise ValueError("--messages: expected a scenario with 'keyVerification', whose "
-                             "messages these are")
+            raise ValueError("--messages: expected a scenario with 'keyVerification'")
         if self.export_blocks and not scenario.has("fabric"):
-            raise ValueError("--export-blocks: expected a scenario with 'fabric', whose blocks "
-                             "these are")
+            raise ValueError("--export-blocks: expected a scenario with 'fabric'")
         if self.pcap or self.netanim:
             network = yaml_value(scenario.to_yaml()).get("network", {})
             levels = {link.get("fidelity") for link in [network, *network.get("links", [])]}
             if "message" in levels and (self.netanim or "packet" not in levels):
-                raise ValueError("--pcap, --netanim: expected network.fidelity packet: there are no packets "
-                                 "to record where messages travel as a whole")
+                raise ValueError("--pcap, --netanim: expected network.fidelity packet: there are no packets to record "
+                                 "at message level")
 
     def of_run(self, run: int) -> Traces:
         """Those of one repetition: blocks are exported of the first alone."""

@@ -71,19 +71,19 @@ def goals(rows: Sequence[Mapping[str, float]]) -> list[Goal]:
     """The project's goals for this comparison."""
     at = {int(row["devices"]): row for row in rows}
     return [
-        Goal("CPU per message at 2000 devices over that at 100, at most",
+        Goal("CPU per message at 2000 devices relative to 100 devices, at most",
              at[2000]["ours_growth"], 1.5),
-        Goal("CPU per message over the bare program's at 100 devices, at most",
+        Goal("CPU per message relative to plain ns-3 at 100 devices, at most",
              at[100]["ratio"], 1.5),
-        Goal("CPU per message over the bare program's at 2000 devices, less than",
+        Goal("CPU per message relative to plain ns-3 at 2000 devices, less than",
              at[2000]["ratio"], 1.0, strict=True),
         Goal("memory per device at 2000 devices [KB], at most",
              at[2000]["ours_bytes_per_device"] / KB, 100.0),
     ]
 
 
-HEAD = ("devices", "CPU per message [µs]", "bare ns-3 [µs]", "ours / bare", "ours, to 100 devices",
-        "bare, to 100 devices", "memory per device [KB]", "bare ns-3 [KB]")
+HEAD = ("devices", "CPU per message [µs]", "plain ns-3 [µs]", "ratio", "relative to 100 devices",
+        "the same for plain ns-3", "memory per device [KB]", "plain ns-3 [KB]")
 
 
 def cells(row: Mapping[str, float]) -> list[str]:

@@ -27,7 +27,7 @@ def run(out: Path, repetitions: int) -> None:
     raw = [measure() for _ in range(repetitions)]
     cpu = {part: statistics.median(said[part] for said in raw) for part in PARTS}
     cells = [[text, f"{cpu[part]:.2f}", f"{cpu[part] / cpu['simulation_s']:.1f}"] for part, text in PARTS.items()]
-    publish(out / "answer", raw, [cpu], ("a run of 3 devices", "CPU [s]", "to the simulation"), cells,
+    publish(out / "answer", raw, [cpu], ("a run of 3 devices", "CPU [s]", "relative to the simulation"), cells,
             [Goal("CPU until a run of 3 devices has printed its table [s], at most", cpu["answer_s"], 0.5)])
 
 

@@ -80,7 +80,7 @@ def ask(program: Path, arguments: Sequence[str], names: Sequence[str]) -> dict[s
         last = (error.stderr.strip().splitlines() or [""])[-1]
         raise BenchError(f"{program}: {how_ended(error.returncode)}: {last}") from None
     except (ValueError, KeyError, IndexError, TypeError):
-        raise BenchError(f"{program} did not say what it measured") from None
+        raise BenchError(f"{program} did not print its measurements") from None
     return said
 
 
@@ -123,7 +123,7 @@ def _print(head: Sequence[str], cells: Sequence[Sequence[str]], goals: Sequence[
         table.add_row(*row)
     console.print(table)
     for goal in goals:
-        verdict = "[green]holds [/green]" if goal.holds else "[red]missed[/red]"
+        verdict = "[green]met   [/green]" if goal.holds else "[red]missed[/red]"
         console.print(f"{verdict} {goal.value:8.2f}  {escape(goal.text)} {goal.limit:g}")
 
 
@@ -135,4 +135,4 @@ def _markdown(head: Sequence[str], cells: Sequence[Sequence[str]], goals: Sequen
     text = line(head) + line(["---:"] * len(head)) + "".join(map(line, cells))
     text += "\n" + line(["goal", "limit", "measured", ""]) + line(["---", "---:", "---:", "---"])
     return text + "".join(line([goal.text, f"{goal.limit:g}", f"{goal.value:.2f}",
-                                "holds" if goal.holds else "missed"]) for goal in goals)
+                                "met" if goal.holds else "missed"]) for goal in goals)

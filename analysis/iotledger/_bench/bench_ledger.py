@@ -79,13 +79,13 @@ def goals(raw: Sequence[Mapping[str, Any]], rows: Sequence[Mapping[str, float]])
     simulated, wall = (_median(raw, PAPER, name) for name in ("simulated_s", "wall_s"))
     return [
         Goal("CPU of the paper's run [s], at most", _median(raw, PAPER, "cpu_s"), 10.0),
-        Goal("its wall time over the time it simulates, at most", wall / simulated, 0.1),
-        Goal("CPU per transaction at 100000 over that at 1000, at most", rows[-1]["growth"], 1.2),
-        Goal("memory at 100000 over the size of all ledgers, at most", rows[-1]["memory"], 1.0),
+        Goal("its wall time relative to the simulated time, at most", wall / simulated, 0.1),
+        Goal("CPU per transaction at 100000 transactions relative to 1000, at most", rows[-1]["growth"], 1.2),
+        Goal("memory at 100000 transactions relative to the size of all ledgers, at most", rows[-1]["memory"], 1.0),
     ]
 
 
-HEAD = ("transactions", "CPU per transaction [µs]", "to 1,000 transactions", "memory [MB]",
+HEAD = ("transactions", "CPU per transaction [µs]", "relative to 1,000 transactions", "memory [MB]",
         "ledgers [MB]", "memory / ledgers")
 
 

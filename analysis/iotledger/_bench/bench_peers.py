@@ -48,23 +48,23 @@ class Pair(NamedTuple):
 
 
 PAIRS = (
-    Pair("a message, 100 devices, beside SimGrid", 100, MESSAGES, 2000, SIMGRID, 2000, 4),
-    Pair("a message, 1,000 devices, beside SimGrid", 1000, MESSAGES, 200, SIMGRID, 50, 4),
-    Pair("a message, 10,000 devices, beside SimGrid", 10_000, MESSAGES, 20, SIMGRID, 1, 8),
-    Pair("a message by packets, 2,000 devices, beside bare ns-3", 2000, (OURS,), 10, (BARE,), 10, 18),
+    Pair("a message, 100 devices, compared with SimGrid", 100, MESSAGES, 2000, SIMGRID, 2000, 4),
+    Pair("a message, 1,000 devices, compared with SimGrid", 1000, MESSAGES, 200, SIMGRID, 50, 4),
+    Pair("a message, 10,000 devices, compared with SimGrid", 10_000, MESSAGES, 20, SIMGRID, 1, 8),
+    Pair("a message at packet level, 2,000 devices, compared with plain ns-3", 2000, (OURS,), 10, (BARE,), 10, 18),
 )
 LEDGER = "a ledger's transaction"
-TWO_CORES = "one run with --cores 2, beside --cores 1"
+TWO_CORES = "one run with --cores 2, compared with --cores 1"
 MILLION = "a million devices verify"
 
-HEAD = ("", "here", "beside it", "ratio")
+HEAD = ("", "iot-ledger", "reference", "ratio")
 METHOD = """Method
-- A round: a sender asks, the broker tells N devices, and each answers through the broker. These are 1 + 3N messages.
-  They travel whole unless the row says packets. Only the CPU time of the rounds counts, and no tables are written.
-- SimGrid has an actor and a link for each device, and moves flows by its model CM02 without cross traffic. Bare ns-3
-  has TCP sockets over the same links as ours. Neither has MQTT, costs of cryptography or machines.
-- The programs take turns. A figure is the median of {repetitions}; a ratio is the median of the ratios of each turn.
-- A transaction is the CPU time of bench/ledger-paper.yaml by whole messages, with its set-up, over its 2,000 writes.
+- A round has 1 + 3N messages: the broker forwards a request to N devices, and each replies through the broker.
+  Rows are at message level unless they say otherwise. Only the rounds' CPU time counts, and no tables are written.
+- SimGrid has an actor and a link for each device, and uses the CM02 network model without cross traffic. Plain ns-3
+  has TCP sockets over the same links as iot-ledger. Neither models MQTT, the cost of cryptography or hosts.
+- The programs alternate. A figure is the median of {repetitions}; a ratio is the median of the individual ratios.
+- A transaction: the CPU time of bench/ledger-paper.yaml at message level, with setup, divided by its 2,000 writes.
 - Two cores: the wall time in the manifest of `run bench/cores.yaml`. One and two cores write the same tables.
 - A million devices: scenarios/million-devices.yaml, measured once."""
 
@@ -136,11 +136,12 @@ def goals(figures: Mapping[str, Any]) -> list[Goal]:
     """The project's goals for speed."""
     few, _, _, packets = figures["pairs_us"]
     return [
-        Goal("CPU of a message at 100 devices over SimGrid's, at most", few["ratio"], 0.6),
-        Goal("CPU of a message at 10,000 devices over that at 100, at most", figures["growth_us"]["ratio"], 1.1),
-        Goal("CPU of a message by packets at 2,000 devices over bare ns-3's, at most", packets["ratio"], 0.25),
+        Goal("CPU of a message at 100 devices relative to SimGrid, at most", few["ratio"], 0.6),
+        Goal("CPU of a message at 10,000 devices relative to 100 devices, at most", figures["growth_us"]["ratio"], 1.1),
+        Goal("CPU of a message at packet level at 2,000 devices relative to plain ns-3, at most", packets["ratio"],
+             0.25),
         Goal("CPU of a ledger's transaction [ms], at most", figures["transaction_ms"], 0.45),
-        Goal("speed of one run on two cores over that on one, at least", 1 / figures["cores_s"]["ratio"], 1.7,
+        Goal("speedup of --cores 2 relative to --cores 1, at least", 1 / figures["cores_s"]["ratio"], 1.7,
              least=True),
         Goal("CPU of a million devices [s], at most", figures["million_s"], 100.0),
         Goal("their memory [GB], at most", figures["million_gb"], 6.0),
@@ -157,10 +158,10 @@ def cells(figures: Mapping[str, Any]) -> list[list[str]]:
 
     return [
         *(beside(pair.name, both, "µs") for pair, both in zip(PAIRS, figures["pairs_us"])),
-        beside("a message, 10,000 devices, beside 100", figures["growth_us"], "µs"),
+        beside("a message, 10,000 devices, compared with 100", figures["growth_us"], "µs"),
         [LEDGER, f"{figures['transaction_ms']:.2f} ms", "", ""],
         faster(TWO_CORES, figures["cores_s"]),
-        faster("the same, beside a run without --cores", figures["uncut_s"]),
+        faster("the same, compared with a run without --cores", figures["uncut_s"]),
         [MILLION, f"{figures['million_s']:.0f} s, {figures['million_gb']:.1f} GB", "", ""],
     ]
 

@@ -22,10 +22,10 @@ from .bench_goals import PROGRAMS, BenchError, Goal, ask, ask_scenario, in_turn,
 
 SCENARIO = DRIVER.parent / "bench" / "meters.yaml"
 # By packets a message takes ten times as long.
-CASES = {"packets": {"network.fidelity": "packet", "devices.duration": "15min"},
-         "whole messages": {"network.fidelity": "message"}}
-LIMITS = {"packets": 1.15, "whole messages": 1.7}
-HEAD = ("1,000 meters", "messages", "C++ [s]", "Python [s]", "ratio", "more for a message [µs]")
+CASES = {"packet level": {"network.fidelity": "packet", "devices.duration": "15min"},
+         "message level": {"network.fidelity": "message"}}
+LIMITS = {"packet level": 1.15, "message level": 1.7}
+HEAD = ("1,000 meters", "messages", "C++ [s]", "Python [s]", "ratio", "overhead per message [µs]")
 
 
 def run(out: Path, repetitions: int, programs: Path | None = None) -> None:
@@ -39,7 +39,7 @@ def run(out: Path, repetitions: int, programs: Path | None = None) -> None:
               f"{row['ratio']:.2f}", f"{1e6 * (row['ratio'] - 1) * row['cpp_s'] / row['messages']:.1f}"]
              for row in rows]
     publish(out / "python", raw, rows, HEAD, cells, [
-        Goal(f"CPU of Python over that of C++, {row['case']}, at most", row["ratio"], LIMITS[row["case"]])
+        Goal(f"CPU of Python relative to C++, {row['case']}, at most", row["ratio"], LIMITS[row["case"]])
         for row in rows])
 
 
@@ -50,7 +50,7 @@ def measure(programs: Path, changes: Mapping[str, Any]) -> dict[str, float]:
         second = ask(Path(sys.executable), ["-P", "-m", __name__, python, json.dumps(changes)], ["cpu_s"])
         for table in Path(cpp).iterdir():
             if table.read_bytes() != Path(python, table.name).read_bytes():
-                raise BenchError(f"the meters in C++ and in Python have written another {table.name}")
+                raise BenchError(f"the meters in C++ and in Python wrote different versions of {table.name}")
         messages = Path(cpp, "publishes.csv").read_bytes().count(b"\n") - 1
     return {"messages": messages, "cpp_s": first["cpu_s"], "python_s": second["cpu_s"],
             "ratio": second["cpu_s"] / first["cpu_s"]}

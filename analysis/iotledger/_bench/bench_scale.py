@@ -132,18 +132,18 @@ def goals(rows: Sequence[Mapping[str, Any]], sweep: Mapping[str, Any]) -> list[G
     return [
         Goal("CPU of a million devices [s], at most", million["cpu_s"], 600.0),
         Goal("their memory [GB], at most", million["rss_bytes"] / KB ** 3, 12.0),
-        Goal("memory a device of 100,000 [KB], at most", many["rss_bytes"] / 100_000 / KB, 10.0),
-        Goal("CPU a device of a million over that of 100,000, at most",
+        Goal("memory per device at 100,000 devices [KB], at most", many["rss_bytes"] / 100_000 / KB, 10.0),
+        Goal("CPU per device at a million devices relative to 100,000, at most",
              million["cpu_s"] / many["cpu_s"] / 10, 1.5),
         Goal("CPU of a round of 100,000 devices [s], at most", many_round["cpu_s"], 5.0),
         Goal("CPU of 2,000 devices that register, packets [s], at most", register["cpu_s"], 12.0),
         Goal("CPU of 2,000 writes, messages [s], at most", message_ledger["cpu_s"], 2.0),
         Goal("CPU of fabric-quickstart.yaml [s], at most", quickstart["cpu_s"], 2.0),
-        Goal("CPU of a round by messages over that by packets, at most",
+        Goal("CPU of a round at message level relative to packet level, at most",
              message_round["cpu_s"] / packet_round["cpu_s"], 1 / 8),
-        Goal("CPU of a ledger by messages over that by packets, at most",
+        Goal("CPU of a ledger at message level relative to packet level, at most",
              message_ledger["cpu_s"] / packet_ledger["cpu_s"], 1 / 3),
-        Goal(f"time of a sweep on {JOBS} cores to that of its CPU shared by them, at most",
+        Goal(f"time of a sweep on {JOBS} cores relative to its CPU time per core, at most",
              sweep["wall_s"] * JOBS / sweep["cpu_s"], 1 / 0.95),
     ]
 

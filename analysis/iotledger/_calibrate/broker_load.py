@@ -106,7 +106,7 @@ class LoadClient:
         """Disconnects and waits until the broker has closed the connection."""
         self.send(DISCONNECT)
         if self._socket.recv(1):
-            raise BrokerLoadError("the broker answers DISCONNECT")
+            raise BrokerLoadError("the broker responded with DISCONNECT")
         self._socket.close()
 
     def send(self, data: bytes) -> None:

@@ -162,7 +162,7 @@ class Mosquitto:
         """The last it said, on one line."""
         log = folder / "log"
         text = log.read_text(encoding="utf-8", errors="replace") if log.exists() else ""
-        return " ".join(text.split()[-40:]) or "it said nothing"
+        return " ".join(text.split()[-40:]) or "it printed no error"
 
 
 def free_ports(count: int) -> list[int]:

@@ -13,7 +13,7 @@ from typing import Any, Iterable
 from .._base.blame import is_blamed, print_blamed
 
 DONE, FAILED, BAD_INPUT = 0, 1, 2
-NOT_INSTALLED = "its programs are not installed; run it as ./iot-ledger in the folder of the sources"
+NOT_INSTALLED = "its programs are not installed; run it as ./iot-ledger in the source directory"
 FAULTS = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG, errno.EIO, errno.EPIPE)  # no user's mistake
 
 
@@ -49,7 +49,7 @@ def tell_failures(error: Any, out: Path) -> int:
     for outcome in error.failures:
         folder = Path(outcome.task.folder)
         print(f"failed: {folder.parent.name} {folder.name}: {outcome.error}", file=sys.stderr)
-    print(f"{error}: no summary is written; the others are kept in {out}, and the same command "
+    print(f"{error}: no summary is written; the other runs are kept in {out}, and the same command "
           "runs only what is missing", file=sys.stderr)
     return FAILED
 

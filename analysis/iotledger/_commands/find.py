@@ -32,7 +32,7 @@ def add_parser(commands: Commands) -> None:
                       help="search for the minimum (default where a higher value helps: link rates, cores …)")
     find.add_argument("--greatest", action="store_const", const=False, dest="least", help="search for the maximum")
     find.add_argument("--tries", metavar="N", type=to_count, default=10,
-                      help="maximum number of values to try; as many more are allowed if a confirmation run "
+                      help="maximum number of values to try; twice as many are allowed if a confirmation run "
                       "contradicts its trial (default: 10)")
     find.add_argument("--as-written", action="store_true",
                       help="change nothing but the key; otherwise trials run at message level where that is accurate, "

@@ -41,12 +41,12 @@ def execute(options: argparse.Namespace) -> int:
     from ..reproduce import fabric, fidelity, mqtt, storm, tcp, validation
 
     if options.runs is not None and options.what != "validation":
-        raise BadInput("reproduce: --runs goes with 'validation'")
+        raise BadInput("reproduce: --runs applies only to 'validation'")
     has_tcp = options.what in ("tcp", "all")
     if has_tcp and not places.DRIVER.is_file():
         if options.what == "tcp":
             raise BadInput(f"reproduce tcp: {NOT_INSTALLED}")
-        warn([f"reproduce tcp is left out: {NOT_INSTALLED}"])
+        warn([f"reproduce tcp is skipped: {NOT_INSTALLED}"])
         has_tcp = False
     simulator()
     code = DONE
@@ -79,7 +79,7 @@ def _reproduce(out: Path, reproduce: Callable[[], None]) -> int:
     try:
         reproduce()
     except sweeps.SweepInterrupted as stop:
-        print(f"interrupted: {stop}, kept in {out}; the same command goes on from there",
+        print(f"interrupted: {stop}, kept in {out}; repeat the command to resume",
               file=sys.stderr)
         return FAILED
     except sweeps.SweepError as error:

@@ -69,7 +69,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
 
     began = time.monotonic()
     if options.jobs and options.executor:
-        raise BadInput("--jobs: expected without --executor, whose workers decide how many runs go at a time")
+        raise BadInput("--jobs: expected without --executor, whose workers decide how many runs execute in parallel")
     scenario = load_scenario(options)
     out = options.out or Path("results") / file_name(scenario.name)
     printer = Printer(options.prints_all)
@@ -92,7 +92,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
         if options.export_blocks:
             block_export.publish(out, plan.points, options.export_blocks)
     except sweeps.SweepInterrupted as stop:
-        print(f"interrupted: {stop}, kept in {out}; the same command goes on from there",
+        print(f"interrupted: {stop}, kept in {out}; repeat the command to resume",
               file=sys.stderr)
         return FAILED
     except sweeps.SweepError as error:
@@ -109,7 +109,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     said = set(scenario.warnings)
     warn(line for line in manifest.load(out)["warnings"] if line not in said)
     recorded = {path.stem for path in out.glob("*/run*/pcap/*.pcap")}
-    warn(f"--pcap-nodes: no node with packets is called {nodes}, none of that name is recorded"
+    warn(f"--pcap-nodes: no node with packets is called {nodes}, so nothing is recorded for that name"
          for nodes in options.pcap if not fnmatch.filter(recorded, nodes))
     _tell_printed(plan)
     print(f"results: {out}/\nreport:  {out / 'report.html'}")
@@ -162,7 +162,7 @@ def _tell_broken(tables: Any) -> int:
     for point in tables.points:
         if point.number in broken:
             where = f" at {point.folder}" if point.values else ""
-            print(f"{'failed' if code else 'warning'}: nothing worked{where}: "
+            print(f"{'failed' if code else 'warning'}: no operation succeeded{where}: "
                   f"{broken[point.number]}", file=sys.stderr)
     return code
 

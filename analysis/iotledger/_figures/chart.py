@@ -111,10 +111,11 @@ def _matches(argument: str, name: str, there: Sequence[str]) -> list[str]:
 
 def _key(argument: str, name: str, keys: Sequence[str]) -> str:
     if not keys:
-        raise ValueError(f"{argument}: expected no key, as this result is of no sweep, got {name!r}")
+        raise ValueError(f"{argument}: expected no key, because this result is not a sweep, got {name!r}")
     found = _matches(argument, name, keys)
     if len(found) > 1:
-        raise ValueError(f"{argument}: expected one of {', '.join(found)}, got {name!r}, which is the end of each")
+        raise ValueError(f"{argument}: expected one of {', '.join(found)}, got {name!r}, which is a suffix of all of "
+                         "them")
     return found[0]
 
 

@@ -68,7 +68,7 @@ class Key:
             plain = re.sub(r"\[.*?\]", "", written)
             if "*" not in plain:
                 scenario.copy().core.set(plain, "1", "Scenario.set")  # it knows which key may have been meant
-            raise ValueError(f"{written}: expected a key that has a value in this scenario; give it one to begin with")
+            raise ValueError(f"{written}: expected a key that has a value in this scenario; set a starting value")
         if found[0].key in key_places.singles():
             _check_single(scenario, tree, found[0])
         each = [cls._at(place, key_places.spell(place, tree)) for place in found]
@@ -218,8 +218,8 @@ def _check_single(scenario: Scenario, tree: Mapping[str, Any], place: Place) -> 
     with contextlib.suppress(ValueError):  # other keys name its entries
         if at(tree_of(scenario.at_point({place.key: place.text})), place.steps) == at(tree, place.steps):
             return
-    raise ValueError(f"{place.key}: expected one value to search from, got a list that none stands for; "
-                     f"replace it, as by --set {place.key}={place.text}")
+    raise ValueError(f"{place.key}: expected one value to search from, got a list that no single value represents; "
+                     f"replace it, for example with --set {place.key}={place.text}")
 
 
 def at(tree: Any, steps: Sequence[str | int]) -> Any:

@@ -351,7 +351,7 @@ def _rich(query: Query, options: Mapping[str, Any]) -> str:
 def _key(key: Any) -> str:
     if isinstance(key, (str, int)) or hasattr(key, "__index__"):
         return str(key)
-    raise TypeError(f"expected a text or a whole number as key, got {key!r}")
+    raise TypeError(f"expected a string or a whole number as key, got {key!r}")
 
 
 def invoke(find: Callable[[str], Callable[..., Any] | None], stub: _core.Stub,
@@ -377,7 +377,7 @@ def invoke(find: Callable[[str], Callable[..., Any] | None], stub: _core.Stub,
         return ERROR, to_line(f"Incorrect number of params: {error}"), b""
     if inspect.iscoroutine(result):
         result.close()
-        raise TypeError(f"expected a plain 'def {name}': a chaincode does not wait")
+        raise TypeError(f"expected a plain 'def {name}': a chaincode cannot await")
     if not isinstance(result, ChaincodeResponse):
         return OK, "", to_bytes(result)
     if not isinstance(result.status, int) or not OK <= result.status < 2**31:

@@ -24,7 +24,7 @@ from .._base.blame import OURS, PACKAGE
 
 STANDARD_LIBRARY = os.path.join(os.path.dirname(os.__file__), "")
 ASYNCIO = os.path.join(STANDARD_LIBRARY, "asyncio", "")
-NO_ASYNCIO = ("expected to await what a node offers; asyncio does not run in simulated time: use node.sleep to wait, "
+NO_ASYNCIO = ("expected to await a method of the node; asyncio does not run in simulated time: use node.sleep to wait, "
               "node.spawn for a task, and node.receive(timeout) for messages")
 # What these call is no part of the simulated world: a trace callback, or a module that is being imported.
 OUTSIDE = tuple(os.path.join(os.path.dirname(__file__), name) for name in ("listeners.py", "own_code.py"))
@@ -71,7 +71,7 @@ def check_form(function: Any, may_await: bool, may_yield: bool) -> None:
     if yields and not may_yield:
         raise TypeError(f"a function that returns its result (no 'yield'): {place}{name} is a generator")
     if not may_await and (inspect.iscoroutinefunction(function) or inspect.isasyncgenfunction(function)):
-        raise TypeError(f"a plain 'def' (this kind of part cannot await): {place}{name} is 'async def'")
+        raise TypeError(f"a plain 'def' (this kind of plug-in cannot await): {place}{name} is 'async def'")
 
 
 def _definition(function: Any) -> tuple[str, str]:

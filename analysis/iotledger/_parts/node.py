@@ -216,7 +216,7 @@ class Node(Participant):
 
 def _text(value: Any, name: str) -> str:
     if not isinstance(value, str):
-        raise TypeError(f"{name}: expected a text, got {value!r}")
+        raise TypeError(f"{name}: expected a string, got {value!r}")
     return value
 
 

@@ -147,7 +147,7 @@ class OwnCode:
         name, _, attribute = use.name.rpartition(":")
         found = self._files[use.name]
         if name == "python":
-            raise _refusal(use, "MODULE:NAME", hint="this name stands for an object that only its script has")
+            raise _refusal(use, "MODULE:NAME", hint="this name refers to an object that exists only in its script")
         outer, OwnCode.importer = OwnCode.importer, threading.get_ident()
         try:
             importlib.invalidate_caches()
@@ -155,7 +155,7 @@ class OwnCode:
         except BaseException as error:
             missing = error.name if isinstance(error, ModuleNotFoundError) else None
             if not found and (name.endswith(".py") or missing and f"{name}.".startswith(f"{missing}.")):
-                raise _refusal(use, "a module beside the scenario or on Python's path",
+                raise _refusal(use, "a module next to the scenario or on Python's path",
                                hint=f"there is no {name if name.endswith('.py') else name + '.py'}") from None
             if not isinstance(error, KeyboardInterrupt):
                 blame(error, f"while {use.name} was loaded for {use.key}")
@@ -202,8 +202,8 @@ def with_script(uses: Sequence[Use], objects: Objects) -> Objects:
     @throws RuntimeError within the import of a module that a scenario names
     """
     if OwnCode.importer == threading.get_ident():
-        raise RuntimeError("a module that a scenario names begins a run when it is imported; "
-                           "put that below 'if __name__ == \"__main__\":'")
+        raise RuntimeError("a module that a scenario names starts a run when it is imported; move that call under 'if "
+                           "__name__ == \"__main__\":'")
     script = sys.modules["__main__"]
     path = os.path.realpath(getattr(script, "__file__", None) or "")
     found = Objects(objects)

@@ -87,7 +87,7 @@ class Recipe:
             given = arguments if self.is_function else ()
             _bind(self.part, given, {**parameters, **self._offer("", self.part, given, None)})
         elif parameters:
-            raise TypeError("no parameters for an object that is made already")
+            raise TypeError("no parameters for an object that is already constructed")
         if not self.is_function and method:
             function = getattr(self.part, method)
             given = ("self", *arguments) if _needs_self(self.part, method) else arguments
@@ -250,7 +250,7 @@ class Cast:
             load = Load._make((*counts, workers))
             wait = function(load)
             if wait is None and load.unfinished <= 0:
-                raise ValueError("expected a time to wait, as no transaction is under way whose end to wait for")
+                raise ValueError("expected a time to wait, because there is no pending transaction to wait for")
             return None if wait is None else _checked(max(seconds(wait), 0.0))
 
         return _guarded(node, decide)

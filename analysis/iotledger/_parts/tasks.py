@@ -210,7 +210,7 @@ class Participant:
 
     def _add(self, coroutine: Coroutine[Any, Any, T]) -> Task[T]:
         if not isinstance(coroutine, Coroutine):
-            raise TypeError(f"expected a coroutine, as the call of an 'async def' returns it, got {coroutine!r}")
+            raise TypeError(f"expected a coroutine (the result of calling an 'async def'), got {coroutine!r}")
         self._stage.busy[self] = None
         return Task(self, coroutine)
 

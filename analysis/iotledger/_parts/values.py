@@ -57,7 +57,7 @@ def to_bytes(value: Any) -> bytes:
 
 def _plain(value: Any) -> Any:
     if not hasattr(value, "tolist"):
-        raise TypeError(f"expected bytes, a text, a number or what JSON can say, got {type(value).__name__}")
+        raise TypeError(f"expected bytes, a string, a number or a JSON-serializable value, got {type(value).__name__}")
     return value.tolist()
 
 

@@ -108,5 +108,6 @@ class Strategy:
             outcome = "ok" if answer else "mismatch"
             finding = "" if answer or self.node._has_heard_errors else "the strategy refuses it"
         else:
-            raise TypeError(f"expected verify to return True, False, a text or the result of node.ask, got {answer!r}")
+            raise TypeError("expected verify to return True, False, a string or the result of node.ask, got "
+                            f"{answer!r}")
         self.node._device.end(VERDICTS.index(outcome), to_line(finding))

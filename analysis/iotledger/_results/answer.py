@@ -138,7 +138,7 @@ def _make(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) ->
         figures.sort(key=lambda own: own is not main)
     requirement = conditions.requirement_of(scenario)
     checks = gate.judge(runs, requirement) if requirement else {}
-    warnings = [*[f"Only {tables.unfinished}. The figures are of these."] * bool(tables.unfinished),
+    warnings = [*[f"Only {tables.unfinished}. The figures cover only these runs."] * bool(tables.unfinished),
                 *(f"answer: this result has no '{text}'" for text, own in named.items() if not own),
                 *dict.fromkeys(f"require: {own.error}" for every in checks.values() for own in every if own.error),
                 *_worst_flows(checks),

@@ -119,7 +119,7 @@ class Clause:
     def tell(self, value: float) -> str:
         """A measured value with its unit."""
         if not math.isfinite(value):
-            return "endless" if value > 0 else "none"
+            return "infinite" if value > 0 else "none"
         if self.quantity == "throughput":
             return f"{human(value, '')}/s"
         return percent(value) if self.is_share else human(value, self.unit)

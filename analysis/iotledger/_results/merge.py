@@ -146,8 +146,8 @@ def merge_tables(out: Path, runs: Sequence[tuple[Point, Path]]) -> None:
             continue
         if name == "balance.csv" and (lacking := len(runs) - len(parts)):
             warnings.warn(f"{out}: {lacking} of {len(runs)} runs {'has' if lacking == 1 else 'have'} no message "
-                          "balance, as is so with runs kept from an earlier release; the balance and the deliveries "
-                          "are those of the others", stacklevel=2)
+                          "balance, as happens with runs kept from an earlier release; the balance and the deliveries "
+                          "cover only the other runs", stacklevel=2)
         temporary = out / f"{name}.part"
         with open(temporary, "wb") as target:
             _join(target, parts, swept)

@@ -78,7 +78,8 @@ def _opening(answer: answers.Answer, tables: Tables, numbers: pd.DataFrame, scen
     picture = network.describe(tables, scenario)
     facts = [*[Fact("Bottleneck", sentence(answer.bottleneck))] * bool(answer.bottleneck),
              *(Fact("Failures", line) for line in answer.failures[:MOST_FAILURES]),
-             *[Fact("Failures", "The section Failures has further kinds.")] * (len(answer.failures) > MOST_FAILURES),
+             *[Fact("Failures",
+                    "The section Failures lists further kinds of failure.")] * (len(answer.failures) > MOST_FAILURES),
              *(Fact("Note", warning) for warning in answer.warnings)]
     return Opening(answer.question, answer.sentences, verdict, answer_panels.draw(answer, tables, numbers),
                    [picture] if picture else [], facts)

@@ -66,8 +66,8 @@ def _dask(address: str) -> Iterator[tuple[Any, int]]:
         from distributed import Client, WorkerPlugin
         from distributed.cfexecutor import ClientExecutor
     except ImportError:
-        raise ExecutorError("executor: expected Dask's distributed (Debian's package python3-distributed), "
-                            "it is missing") from None
+        raise ExecutorError("executor: expected Dask's distributed (Debian's package python3-distributed), but it is "
+                            "not installed") from None
 
     package = str(Path(__file__).resolve().parents[2])
 
@@ -103,11 +103,11 @@ def _dask(address: str) -> Iterator[tuple[Any, int]]:
     try:
         client = QuietClient(f"tcp://{address}", timeout=CONNECT_SECONDS, set_as_default=False)
     except OSError:
-        raise ExecutorError(f"executor: expected a Dask scheduler at {address}, none answers") from None
+        raise ExecutorError(f"executor: expected a Dask scheduler at {address}, but none responds") from None
     with client:
         threads = sum(client.nthreads().values())
         if not threads:
-            raise ExecutorError(f"executor: expected workers at the Dask scheduler {address}, it has none")
+            raise ExecutorError(f"executor: expected workers at the Dask scheduler {address}, but it has none")
         # Dask 2023.9.2 renamed the method; Debian 12 has an older one.
         register = getattr(client, "register_plugin", None) or client.register_worker_plugin
         register(Package(), "iotledger")  # also of those that join later
@@ -126,7 +126,8 @@ def join_job() -> tuple[Any, int]:
         from mpi4py import MPI as mpi
         from mpi4py.futures import MPICommExecutor
     except ImportError:
-        raise ExecutorError("executor: expected mpi4py (Debian's package python3-mpi4py), it is missing") from None
+        raise ExecutorError("executor: expected mpi4py (Debian's package python3-mpi4py), but it is not "
+                            "installed") from None
     if mpi.COMM_WORLD.Get_size() < 2:
         raise ExecutorError("executor: expected several processes, as 'mpiexec -n 3 iot-ledger run … "
                             "--executor mpi' starts, got one")

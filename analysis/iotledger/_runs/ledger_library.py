@@ -22,4 +22,4 @@ def build() -> None:
     built = DRIVER.is_file() and subprocess.run([DRIVER, "build", "ledger"], stdout=sys.stderr,
                                                 env=environment, check=False).returncode == 0
     if not built:
-        raise ImportError("the library of ledgers could not be built")
+        raise ImportError("the ledger library could not be built")

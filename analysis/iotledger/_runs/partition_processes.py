@@ -135,7 +135,7 @@ def _serve(scenario: _core.Scenario, number: int, folder: Path, partition: int, 
             pipe.send_bytes(marshal.dumps(run.advance_step(*order) if order else {
                 **run.finish(), "cpu_seconds": time.process_time(), "peak_rss_bytes": manifest.peak_rss_bytes()}))
     except MemoryError:
-        print("this machine's memory is too small for it", file=sys.stderr)
+        print("this machine does not have enough memory", file=sys.stderr)
     except EOFError:
         pass  # the run has been given up
     except Exception as error:  # the parent's code must not go on here

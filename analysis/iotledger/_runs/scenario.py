@@ -124,7 +124,8 @@ class Scenario:
     @property
     def kind(self) -> str:
         """`key-verification` or `ledger`. Deprecated: a scenario can combine many sections, so use `has`."""
-        warnings.warn("Scenario.kind is deprecated: ask Scenario.has for a part", DeprecationWarning, stacklevel=2)
+        warnings.warn("Scenario.kind is deprecated: use Scenario.has with the name of a section", DeprecationWarning,
+                      stacklevel=2)
         return "key-verification" if self.has("keyVerification") else "ledger"
 
     @property

@@ -120,7 +120,7 @@ class Session:
 
     def _check_idle(self) -> None:
         if self.is_busy:
-            raise RuntimeError("a run cannot be driven or ended from within itself; a callback may pause it")
+            raise RuntimeError("a run cannot be advanced or ended from within itself; a callback may pause it")
 
     @contextlib.contextmanager
     def _working(self) -> Iterator[None]:
@@ -135,7 +135,7 @@ class Session:
                 if self._code and self._random:
                     stack.enter_context(self._code.active())
                     stack.enter_context(mistakes.watched(
-                        self._objects.values(), lambda error: self.stage.fail(error, "a part in Python")))
+                        self._objects.values(), lambda error: self.stage.fail(error, "a Python plug-in")))
                     self._random.swap()
                     stack.callback(self._random.swap)
                 yield

@@ -228,7 +228,7 @@ def _check_place(folder: Path, part: Path) -> None:
         own = {}
     for name in ("netanim.xml", *TABLES, *(() if own else (manifest.NAME,))):
         if name not in own and (folder / name).exists():
-            raise FileExistsError(errno.EEXIST, "this file is not a run's", str(folder / name))
+            raise FileExistsError(errno.EEXIST, "this file does not belong to a run", str(folder / name))
 
 
 def _replace(folder: Path, part: Path, facts: Mapping[str, Any]) -> None:

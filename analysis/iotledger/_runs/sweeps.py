@@ -119,7 +119,7 @@ def make_plan(scenario: Any, out: str | Path,
     if keep:
         scenario, changed = folders.with_older_defaults(Path(out), scenario)
         if changed:
-            warnings.warn(f"{out}: goes on with the defaults that it began with "
+            warnings.warn(f"{out}: continues with its original defaults "
                           f"({folders.describe(changed)})", stacklevel=2)
     points = expand(scenario)
     for point in points if cores else ():
@@ -275,7 +275,7 @@ def _name_others(plan: Plan, count: int, changed: folders.Pairs | None) -> None:
     since = f"; defaults have changed since ({folders.describe(changed)})" if changed else ""
     way = "" if plan.keep is None else "; --keep (in Python keep=True) keeps such runs"
     warnings.warn(f"{plan.out}: {count} finished {noun(count, 'runs')} of another build of the program "
-                  f"{'is' if count == 1 else 'are'} made anew{since}{way}", stacklevel=3)
+                  f"{'is' if count == 1 else 'are'} repeated{since}{way}", stacklevel=3)
 
 
 def make_runs(plan: Plan, waiting: Sequence[Task], jobs: int | None = None, executor: Any = None,
@@ -343,7 +343,7 @@ def _outcome_of(future: Future, task: Task) -> Outcome:
     try:
         return future.result()
     except CancelledError:
-        return Outcome(task, 0.0, "lost, as the executor has gone")
+        return Outcome(task, 0.0, "lost, because the executor has stopped")
     except Exception as error:  # whatever the executor could not do
         return Outcome(task, 0.0, f"{type(error).__name__}: {error}")
 
@@ -356,7 +356,7 @@ def _check_place(out: Path) -> None:
     if not any(out.glob(f"{folders.POINTS}/scenario.yaml")):  # the first that a sweep leaves
         for name in (manifest.NAME, "scenario.yaml", *merge.DERIVED, *merge.TABLES):
             if (out / name).exists():
-                raise FileExistsError(errno.EEXIST, "this file is not a sweep's", str(out / name))
+                raise FileExistsError(errno.EEXIST, "this file does not belong to a sweep", str(out / name))
 
 
 def _adopt(folder: Path, planned: Iterable[str], scenario_yaml: str) -> None:

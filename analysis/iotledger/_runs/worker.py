@@ -104,7 +104,7 @@ def main() -> int:
         print(error, file=sys.stderr)
         return 1
     except MemoryError:
-        print("this machine's memory is too small for it", file=sys.stderr)
+        print("this machine does not have enough memory", file=sys.stderr)
         return 1
     return 0
 

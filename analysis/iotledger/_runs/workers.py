@@ -129,7 +129,7 @@ def run_in_process(task: Task) -> Outcome:
     part = folder.with_name(f".{folder.name}.{platform.node()}.{os.getpid()}.part")
     if not task.mark.parent.is_dir():
         return Outcome(task, 0.0, f"{folder.parents[1]}: expected the sweep's output folder under the same "
-                       f"path on every machine, {platform.node()} has it not")
+                       f"path on every machine, {platform.node()} does not have it")
     traceback = ""
     try:
         task.mark.touch()

@@ -74,7 +74,7 @@ def choose_point(scenario: _core.Scenario, wishes: Wishes) -> _core.Scenario:
     """
     if scenario.axes:
         first = {axis.key: axis.values[0] for axis in scenario.axes}
-        print(f"warning: serves the first point of the sweep, {', '.join(map(' '.join, first.items()))}; "
+        print(f"warning: serving the first point of the sweep, {', '.join(map(' '.join, first.items()))}; "
               "choose another with --set", file=sys.stderr)
     point = scenario.at_point({axis.key: axis.values[0] for axis in scenario.axes})
     section = yaml_value(point.to_yaml())["serve"]
@@ -160,7 +160,7 @@ def _check_broker(broker: Address | None) -> None:
         if broker:
             socket.create_connection(broker, timeout=5).close()
     except (OSError, UnicodeError) as error:
-        raise ValueError(f"--broker: expected a broker that listens, got '{broker}' "
+        raise ValueError(f"--broker: expected a broker that accepts connections, got '{broker}' "
                          f"({getattr(error, 'strerror', None) or error})") from None
 
 
@@ -168,7 +168,7 @@ def _begin(point: _core.Scenario, out: Path, replace: bool, traces: Traces) -> s
     """Makes a folder that of an unfinished sweep, whose scenario names a recording there."""
     recording = out / RECORDING
     if not replace and (recording.exists() or (out / manifest.NAME).exists() or any(out.glob(folders.POINTS))):
-        raise folders.OtherResults(errno.EEXIST, "has results already", str(out))
+        raise folders.OtherResults(errno.EEXIST, "already contains results", str(out))
     is_new = not recording.exists()
     recording.touch()
     try:

@@ -41,7 +41,7 @@ class Address(NamedTuple):
         try:
             family, _, _, _, address = socket.getaddrinfo(self.host, self.port, type=socket.SOCK_STREAM)[0]
         except UnicodeError:
-            raise OSError("it is no name of a host") from None
+            raise OSError("it is not a host name") from None
         return family, address
 
     def listen(self) -> socket.socket:

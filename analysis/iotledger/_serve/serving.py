@@ -57,7 +57,7 @@ class Lag:
 
     def __str__(self) -> str:
         median, late, most = (human(value, "s") for value in self.facts().values())
-        return f"median {median}, 99 % {late}, most {most}"
+        return f"median {median}, p99 {late}, max {most}"
 
 
 class Limits(NamedTuple):
@@ -112,8 +112,9 @@ class Serving:
             if not goes_on:
                 return
             if lag > self._limits.lag:
-                sockets.warn("lag-exceeded", f"the simulation fell more than {human(self._limits.lag, 's')} behind the "
-                             "real clock (serve.maxLag), so real programs saw other delays than the simulated ones")
+                sockets.warn("lag-exceeded", f"the simulation fell more than {human(self._limits.lag, 's')} behind "
+                             "wall-clock time (serve.maxLag), so real programs saw delays that differ from the "
+                             "simulated ones")
             sockets.receive(SLOW_PIECE if lag > BEHIND else PIECE)
             if time.monotonic() >= next_look:
                 self._look()
@@ -135,7 +136,8 @@ class Serving:
             getattr(ctypes.CDLL(None), "malloc_trim", int)(0)  # glibc keeps what is free
         sockets.is_accepting = _resident_bytes() <= self._most_memory
         if not sockets.is_accepting:
-            sockets.warn("memory-limit", f"real connections were broken off, as the program's memory grew by more than "
+            sockets.warn("memory-limit",
+                         "real connections were aborted, because the simulator's memory grew by more than "
                          f"{human(self._limits.memory, 'B')} (serve.maxMemory)")
             sockets.break_heaviest()
 
@@ -145,4 +147,4 @@ class Serving:
             if self._out and (disk := shutil.disk_usage(self._out)).total and not disk.free:
                 return (f"the disk of {self._out} is full: the recording ends when it cannot be written, and the "
                         "results are lost unless there is free space when the run ends")
-        return failure and f"the recording ends here, as {failure}; the run goes on"
+        return failure and f"the recording ends here, because {failure}; the run continues"

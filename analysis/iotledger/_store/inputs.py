@@ -131,7 +131,7 @@ class Inputs:
         for root, part in self._roots.items():
             place = folder / part
             if any(place.rglob("*.py")) and part not in _parts_in(folder) and not place.samefile(root):
-                raise FileExistsError(errno.EEXIST, "this folder is not a result's", str(place))
+                raise FileExistsError(errno.EEXIST, "this folder does not belong to a result", str(place))
 
     def would_replace_recording(self, folder: Path) -> bool:
         """Whether `write` would replace another recording, which nobody can make again."""

@@ -190,7 +190,7 @@ def of_sweep(scenario_yaml: str, points: Sequence[Any], repetitions: int,
         for path, digest in run.get("codeDigests", {}).items():
             if code.setdefault((roots, path), digest) != digest:
                 raise ResultError(f"{path}: expected the same code in all runs, but it was changed between them; "
-                                  "running the scenario again makes the older ones anew")
+                                  "running the scenario again repeats the older runs")
         profiles.update((name.removeprefix("../"), digest) for name, digest in run["profileDigests"].items())
     return {
         "seed": scenario.get("seed", 1),
@@ -264,7 +264,7 @@ def _sync(folder: Path) -> None:
 def load(folder: str | Path) -> dict[str, Any]:
     """The manifest in a folder. @throws ResultError if there is none that this version can read"""
     path = Path(folder) / NAME
-    again = "running the scenario again makes the results anew"
+    again = "running the scenario again recreates the results"
     try:
         facts = json.loads(path.read_bytes())
     except (FileNotFoundError, NotADirectoryError):
@@ -314,7 +314,7 @@ def check_file(path: Path, written: Mapping[str, Any], contents: bool = True) ->
     except OSError as error:
         found = f"none ({error.strerror})"
     raise ResultError(f"{path}: expected the {written['bytes']:,} bytes that were written, got "
-                      f"{found}; running the scenario again makes the file anew")
+                      f"{found}; running the scenario again recreates the file")
 
 
 def is_finished(folder: str | Path, digest: str, traces: Traces = Traces(),

@@ -41,7 +41,8 @@ def find_engine() -> str:
     except ImportError:
         if program := shutil.which("duckdb"):
             return program
-    raise ResultError("results.format: expected csv, as nothing here reads and writes parquet; for that install the "
+    raise ResultError("results.format: expected csv, because nothing that reads and writes parquet is installed; "
+                      "install the "
                       "program duckdb (https://duckdb.org, or conda-forge's duckdb-cli), or pyarrow for python3")
 
 

@@ -102,7 +102,7 @@ def _kept_file(mention: Mention, folder: Path, runs: Sequence[Path]) -> str | No
         facts = manifest.load(run.parent)
         if digest := facts["profileDigests"].get(str(path)):
             if inputs.digest_of(mention.kind, path) not in ("", digest):
-                warnings.warn(f"{path}: is another recording than the one that {folder} was made from", stacklevel=2)
+                warnings.warn(f"{path}: is not the recording that {folder} was made from", stacklevel=2)
             return None
         if str(path) in facts.get("codeDigests", {}):
             if manifest.has_code(facts["codeDigests"], ()):

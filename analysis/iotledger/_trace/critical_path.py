@@ -89,7 +89,7 @@ def trace(result: Result | str | os.PathLike[str], id: str | None = None, *, tab
             happens while the operation lasts.
     """
     if id is not None and (table, point, run) != (None, None, None):
-        raise ValueError("expected either the id of a row, or a table, point or run of which to take the slowest")
+        raise ValueError("expected either the id of a row, or a table, point or run from which to take the slowest row")
     result = result if isinstance(result, Result) else Result(result)
     tables = result._tables()
     row = rows.slowest(tables, table, point, run) if id is None else rows.by_id(tables, id)

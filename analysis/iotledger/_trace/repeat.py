@@ -43,7 +43,7 @@ def steps_of(row: Row, folder: Path, scenario: Scenario) -> list[Step]:
                 return steps
     raise ValueError(f"{folder}: expected the repeated run to reproduce {row.id}, but it does not: " + (
         doubt or "a profile or a plug-in has changed, a plug-in is not deterministic, or a script changed the run "
-        "while it went on"))
+        "while it was running"))
 
 
 def run_of(result: Result, row: Row, script: ScenarioLike | None) -> tuple[Path, Scenario]:
@@ -69,7 +69,8 @@ def _repeat(scenario: Scenario, row: Row, folder: Path, is_whole: bool) -> list[
             steps: list[Step] | None = session.follow(row.begin, row.end, row.source, row.target, *row.marks,
                                                       MOST_STEPS)
             if steps is None:
-                raise ValueError(f"{row.id}: expected at most {MOST_STEPS:,} steps in all nodes while it lasts, got "
+                raise ValueError(f"{row.id}: expected at most {MOST_STEPS:,} steps in all nodes during the operation, "
+                                 "got "
                                  "more; trace a shorter operation, or a run with less traffic")
             while is_whole and session.advance():
                 pass

@@ -65,6 +65,11 @@ class Finding:
     is_judged: bool = True
 
     @property
+    def labels(self) -> list[str]:
+        """The item and the condition, for people. Programs that read comparison.csv rely on its wording."""
+        return [name.replace(" beside ", " relative to ") for name in (self.item, self.condition)]
+
+    @property
     def error(self) -> str:
         """How far off a number is, for people; nothing for words."""
         return f"{self.error_percent:+.0f} %" if self.unit else ""
@@ -86,11 +91,11 @@ def print_table(rows: Sequence[Comparison], stream: IO[str] | None = None) -> No
     table = Table(header_style="bold")
     for name in ("source", "quantity", "condition"):
         table.add_column(name)
-    for name in ("published", "simulated", "error", "limit"):
+    for name in ("published", "simulated", "error", "tolerance"):
         table.add_column(name, justify="right")
     table.add_column("")
     for row in rows:
-        verdict = "[green]holds[/green]" if row.holds else "[red]missed[/red]"
+        verdict = "[green]agrees[/green]" if row.holds else "[red]differs[/red]"
         table.add_row(row.source, row.item, row.condition, human(row.published, row.unit),
                       human(row.simulated, row.unit), _percent(row.error_percent),
                       f"{row.limit_percent:g} % {row.role}", verdict)
@@ -98,7 +103,7 @@ def print_table(rows: Sequence[Comparison], stream: IO[str] | None = None) -> No
     for role in dict.fromkeys(row.role for row in rows):
         found = [row for row in rows if row.role == role]
         held = sum(row.holds for row in found)
-        console.print(f"{role}: {held} of {len(found)} values within their limit")
+        console.print(f"{role}: {held} of {len(found)} values within their tolerance")
 
 
 def _percent(error: float) -> str:

@@ -50,8 +50,8 @@ def print_findings(findings: Sequence[Finding], stream: IO[str] | None = None) -
     table.add_column("")
     for row in findings:
         unit = f" {row.unit}" if row.unit not in ("", "1") else ""
-        table.add_row(row.source.removeprefix("figure "), row.item, row.condition,
+        table.add_row(row.source.removeprefix("figure "), *row.labels,
                       row.published + unit, row.simulated + unit, row.error,
-                      "[green]holds[/green]" if row.holds else "[red]missed[/red]")
+                      "[green]agrees[/green]" if row.holds else "[red]differs[/red]")
     console.print(table)
-    console.print(f"{sum(row.holds for row in findings)} of {len(findings)} hold")
+    console.print(f"{sum(row.holds for row in findings)} of {len(findings)} agree")

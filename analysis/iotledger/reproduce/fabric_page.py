@@ -54,8 +54,8 @@ def page(findings: Sequence[Finding], measured: Measured) -> dict[str, Any]:
     ]
     return {"name": "Figures 9 to 20", "swept": "Secure Decentralized IoT Service Platform using "
             "Consortium Blockchain: as published, and as simulated",
-            "cards": [Card("lines", len(findings)), Card("hold", sum(row.holds for row in findings)),
-                      Card("missed", sum(not row.holds for row in findings))],
+            "cards": [Card("comparisons", len(findings)), Card("agree", sum(row.holds for row in findings)),
+                      Card("differ", sum(not row.holds for row in findings))],
             "chapters": [("", sections)], "scenario": SCENARIO.read_text(encoding="utf-8").strip()}
 
 
@@ -161,5 +161,5 @@ def _plot(data: list[Figure], heading: str, unit: str, along: str = "") -> Figur
 
 def _table(findings: Sequence[Finding]) -> Table:
     return Table(["source", "quantity", "condition", "published", "simulated", "unit", "error", ""],
-                 [[row.source, row.item, row.condition, row.published, row.simulated, row.unit,
-                   row.error, "holds" if row.holds else "missed"] for row in findings], 6)
+                 [[row.source, *row.labels, row.published, row.simulated, row.unit,
+                   row.error, "agrees" if row.holds else "differs"] for row in findings], 6)

@@ -218,8 +218,8 @@ def print_rows(rows: Sequence[Agreement], stream: IO[str] | None = None) -> None
         table.add_row(row.scenario, f"{row.operations}", str(row.mean), str(row.p95),
                       f"{row.outcome_percent:.1f} %", f"{row.bytes_percent:+.1f} %",
                       f"{row.times_faster:.1f} ×",
-                      "[green]holds[/green]" if row.holds else "[red]missed[/red]")
+                      "[green]agrees[/green]" if row.holds else "[red]differs[/red]")
     console.print(table)
-    console.print(f"{sum(row.holds for row in rows)} of {len(rows)} scenarios within the limits: "
-                  f"{LATENCY_PERCENT:g} % of latencies beyond chance, {BYTES_PERCENT:g} % of bytes, "
+    console.print(f"{sum(row.holds for row in rows)} of {len(rows)} scenarios within the tolerances: "
+                  f"{LATENCY_PERCENT:g} % of latencies plus the confidence interval, {BYTES_PERCENT:g} % of bytes, "
                   f"{OUTCOME_PERCENT:g} % of outcomes")

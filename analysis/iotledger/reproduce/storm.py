@@ -65,7 +65,7 @@ def run(out: Path, jobs: int | None, stream: IO[str] | None = None) -> None:
     rows = compare()
     write_csv(rows, out / "comparison.csv")
     print_table(rows, stream)
-    text.print_table("remedies: the time from the broker's restart until its clients had their CONNACK again",
+    text.print_table("remedies: the time from the broker's restart until its clients received their CONNACK",
                      list(remedies.columns), remedies.to_numpy().tolist(), texts=("remedy",))
     print(f"results: {out / 'comparison.csv'}, {out / 'remedies.csv'}")
 
@@ -97,7 +97,7 @@ def try_remedies(out: Path, jobs: int | None, settings: Mapping[str, Any] | None
         times = [text.human(time, "s") if wait.notna().all() else "never" for time in (wait.median(), wait.max())]
         lost = int(events.loc[events["event"] == outages.LOST, "count"].sum())
         rows.append([name, *times, f"{lost:,}"])
-    return pd.DataFrame(rows, columns=["remedy", "half served after", "the last after", "readings lost"])
+    return pd.DataFrame(rows, columns=["remedy", "p50", "last client", "readings lost"])
 
 
 def read_recorded() -> pd.DataFrame:

@@ -104,7 +104,7 @@ def tell_repeats(runs: Sequence[Run], first: Mapping[str, Run]) -> str:
                if first[run.name] is not run and not pd.isna(run.row.get(quantity.column))
                and first[run.name].row[quantity.column] > 0]
     close = sum(abs(change) <= CLOSE_PERCENT / 100 for change in changes)
-    return f"{close} of {len(changes)} that were measured again are within {CLOSE_PERCENT:g} % of the first time"
+    return f"{close} of {len(changes)} repeated measurements are within {CLOSE_PERCENT:g} % of the first measurement"
 
 
 def simulate(runs: Sequence[Run], out: Path, jobs: int | None, progress: Progress | None = None,
@@ -247,10 +247,10 @@ def verdicts(rows: Sequence[Comparison]) -> list[str]:
     names = {quantity.name for quantity in MAIN}
     main = [row for row in judged if row.item in names]
     close = sum(abs(row.error_percent) <= CLOSE_PERCENT for row in main)
-    lines = [f"{held} of {len(judged)} values of check runs within their limit",
+    lines = [f"{held} of {len(judged)} values of check runs within their tolerance",
              f"{close} of {len(main)} rates, latencies and block sizes of check runs within "
              f"{CLOSE_PERCENT:g} %"]
-    lines += [f"missed: {row.source}, {row.item}: measured {row.published:.6g}, simulated "
-              f"{row.simulated:.6g}, {row.error_percent:+.1f} % (limit {row.limit_percent:g} %)"
+    lines += [f"out of tolerance: {row.source}, {row.item}: measured {row.published:.6g}, simulated "
+              f"{row.simulated:.6g}, {row.error_percent:+.1f} % (tolerance {row.limit_percent:g} %)"
               for row in judged if not row.holds]
     return lines

@@ -108,7 +108,7 @@ def _find_fault_of_command(folder: Path) -> str:
     command = [sys.executable, "-m", "iotledger", "run", str(folder / "scenario.yaml"), "--jobs", "1",
                "--out", str(folder / "results")]
     done = subprocess.run(command, check=False, capture_output=True, text=True)
-    has_run = done.returncode == 0 or "require:    FAILED" in done.stdout or "nothing worked" in done.stderr
+    has_run = done.returncode == 0 or "require:    FAILED" in done.stdout or "no operation succeeded" in done.stderr
     if has_run and (folder / "results" / "report.html").is_file():
         return traced.find_fault(folder / "results")
     return f"the command fails: {done.stderr}"
