@@ -103,7 +103,7 @@ def test_a_search_for_a_standard_term_finds_the_page_that_explains_it(term, page
 
     assert term in row.lower()
     assert texts[page].count(term) >= 2
-    assert sum(text.count(term) > texts[page].count(term) for text in texts.values()) < 10
+    assert sum(text.count(term) > texts[page].count(term) for text in texts.values()) < 5
 
 
 def test_pages_for_users_have_no_targets_and_no_unrounded_numbers():
