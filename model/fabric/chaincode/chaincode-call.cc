@@ -251,6 +251,37 @@ ChaincodeCall::DelState(const std::string& key)
     m_transaction.simulator.DeleteState(m_name, key);
 }
 
+std::string
+ChaincodeCall::GetValidationParameter(const std::string& collection, const std::string& key)
+{
+    if (!collection.empty())
+    {
+        return ChaincodeStub::GetValidationParameter(collection, key);
+    }
+    CheckEncoding(key);
+    auto policy = m_transaction.simulator.GetPolicy(m_name, key);
+    m_transaction.counts.gets++;
+    m_transaction.counts.bytesOut += key.size();
+    m_transaction.counts.bytesIn += policy.size();
+    return policy;
+}
+
+void
+ChaincodeCall::SetValidationParameter(const std::string& collection,
+                                      const std::string& key,
+                                      std::string policy)
+{
+    if (!collection.empty())
+    {
+        ChaincodeStub::SetValidationParameter(collection, key, std::move(policy));
+        return;
+    }
+    CheckEncoding(key);
+    CountWrite(key + '\xff', m_transaction.counts.puts); // a batch has it beside the key's value
+    m_transaction.counts.bytesOut += key.size() + policy.size();
+    m_transaction.simulator.PutPolicy(m_name, key, std::move(policy));
+}
+
 void
 ChaincodeCall::StartWriteBatch()
 {

@@ -70,6 +70,11 @@ class ChaincodeCall : public ChaincodeStub
     ChaincodeResponse InvokeChaincode(const std::string& name,
                                       const std::vector<std::string>& args) override;
     Page Query(const StateQuery& query) override;
+    std::string GetValidationParameter(const std::string& collection,
+                                       const std::string& key) override;
+    void SetValidationParameter(const std::string& collection,
+                                const std::string& key,
+                                std::string policy) override;
     SharedBytes GetSignedProposal() const override;
     CallerIdentity GetCaller() const override;
     std::string EncodePolicy(const std::string& text) const override;

@@ -42,6 +42,7 @@ BlockJudge::Judge(const fabric::Block& block, const std::vector<uint8_t>& codes)
         for (const auto& [key, update] : entries)
         {
             commit.stateBytes += key.size() + (update.value ? update.value->size() : 0);
+            commit.stateBytes += update.policy ? update.policy->size() : 0;
         }
     }
     return commit;

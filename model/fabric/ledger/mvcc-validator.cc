@@ -109,10 +109,20 @@ TxReadWrites::Decode(std::string_view results)
     for (auto& entry : *sets.mutable_ns_rwset())
     {
         auto& target = decoded.namespaces.emplace_back();
-        target.name = std::move(*entry.mutable_namespace_());
+        target.name = entry.namespace_();
         if (!target.set.ParseFromString(entry.rwset()))
         {
             return std::nullopt;
+        }
+        if (!target.set.metadata_writes().empty() || !entry.collection_hashed_rwset().empty())
+        {
+            for (auto& write : ListWrittenKeys(entry))
+            {
+                if (write.policy)
+                {
+                    decoded.policies.push_back(std::move(write));
+                }
+            }
         }
     }
     return decoded;
@@ -212,6 +222,28 @@ MvccValidator::Accept(TxReadWrites transaction, const StateVersion& version)
             }
             m_updates.Put(name, write.key(), std::move(update));
         }
+    }
+    for (auto& write : transaction.policies) // after all values, since only those can have one
+    {
+        AcceptPolicy(std::move(write), version);
+    }
+}
+
+void
+MvccValidator::AcceptPolicy(WrittenKey write, const StateVersion& version)
+{
+    std::optional<std::string> value;
+    if (const auto* update = m_updates.Find(write.space, write.key))
+    {
+        value = update->value;
+    }
+    else if (const auto* committed = m_state.Find(write.space, write.key))
+    {
+        value = committed->value;
+    }
+    if (value)
+    {
+        m_updates.Put(write.space, write.key, {std::move(value), version, std::move(write.policy)});
     }
 }
 

@@ -9,6 +9,7 @@
 
 #include "fabric-peer.pb.h"
 #include "fabric-rwset.pb.h"
+#include "written-keys.h"
 
 #include "ns3/read-conflict.h"
 #include "ns3/state-database.h"
@@ -34,6 +35,7 @@ struct TxReadWrites
     };
 
     std::vector<Namespace> namespaces;
+    std::vector<WrittenKey> policies{}; //!< the writes of keys' endorsement policies
 
     /// @return none if @p results is no TxReadWriteSet
     static std::optional<TxReadWrites> Decode(std::string_view results);
@@ -66,6 +68,9 @@ class MvccValidator
     StateUpdates TakeUpdates();
 
   private:
+    /// Gives a key a new policy and version, unless it has no value (tx_ops.go, prepareTxOps).
+    void AcceptPolicy(WrittenKey write, const StateVersion& version);
+
     bool IsUnchanged(const std::string& name, const fabric::KVRead& read) const;
     bool IsUnchanged(const std::string& name, const fabric::RangeQueryInfo& query) const;
 

@@ -84,6 +84,33 @@ StateDatabase::FindRange(const std::string& name,
     return {entries.lower_bound(start), end.empty() ? entries.end() : entries.lower_bound(end)};
 }
 
+const std::string*
+StateDatabase::FindPolicy(const std::string& name, const std::string& key) const
+{
+    const auto found = m_policies.find({name, key});
+    return found == m_policies.end() ? nullptr : &found->second;
+}
+
+bool
+StateDatabase::HasPolicies() const
+{
+    return !m_policies.empty();
+}
+
+void
+StateDatabase::SetPolicy(const std::string& name, const std::string& key, std::string policy)
+{
+    if (const auto old = m_policies.extract({name, key}))
+    {
+        m_bytes -= old.mapped().size();
+    }
+    if (!policy.empty())
+    {
+        m_bytes += policy.size();
+        m_policies.emplace(std::pair(name, key), std::move(policy));
+    }
+}
+
 void
 StateDatabase::Apply(StateUpdates updates)
 {
@@ -92,6 +119,10 @@ StateDatabase::Apply(StateUpdates updates)
         auto& entries = m_namespaces[name];
         for (auto& [key, update] : changes)
         {
+            if (update.value ? update.policy.has_value() : HasPolicies())
+            {
+                SetPolicy(name, key, update.value ? std::move(*update.policy) : std::string());
+            }
             if (const auto* old = entries.Find(key))
             {
                 m_size--;

@@ -63,11 +63,16 @@ class StateDatabase
     /// empty @p end stands for no end.
     Range FindRange(const std::string& name, std::string_view start, std::string_view end) const;
 
+    /// @return the endorsement policy of a key, an encoded SignaturePolicyEnvelope; null if it has
+    /// none. A key keeps its policy until it gets another one or is deleted.
+    const std::string* FindPolicy(const std::string& name, const std::string& key) const;
+    bool HasPolicies() const; //!< whether any key has one
+
     /// Applies the changes of a block's transactions.
     void Apply(StateUpdates updates);
 
     uint64_t GetSize() const;  //!< number of keys
-    uint64_t GetBytes() const; //!< [B] of keys, values and versions
+    uint64_t GetBytes() const; //!< [B] of keys, values, versions and policies
 
   private:
     class Namespace
@@ -86,9 +91,14 @@ class StateDatabase
         mutable std::vector<const Entry*> m_unordered; //!< keys that are new since the last range
     };
 
+    /// @param policy empty: the key has none
+    void SetPolicy(const std::string& name, const std::string& key, std::string policy);
+
     std::map<std::string, Namespace> m_namespaces;
+    /// By namespace and key. They are apart from the values, so that other keys take no room.
+    std::map<std::pair<std::string, std::string>, std::string> m_policies;
     uint64_t m_size{0};
-    uint64_t m_bytes{0}; //!< [B] of keys and values
+    uint64_t m_bytes{0}; //!< [B] of keys, values and policies
 };
 
 } // namespace iotledger

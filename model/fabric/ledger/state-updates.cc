@@ -57,7 +57,13 @@ AppendOrdered(std::string& out, uint64_t number)
 void
 StateUpdates::Put(const std::string& name, const std::string& key, Update update)
 {
-    m_namespaces[name][key] = std::move(update);
+    const auto [entry, isFirst] = m_namespaces[name].try_emplace(key);
+    auto& earlier = entry->second;
+    if (!isFirst && !update.policy)
+    {
+        update.policy = earlier.value ? std::move(earlier.policy) : std::string();
+    }
+    earlier = std::move(update);
 }
 
 const StateUpdates::Update*

@@ -38,11 +38,14 @@ class StateUpdates
     {
         std::optional<std::string> value; //!< none: the key is deleted
         StateVersion version;
+        /// The key's new endorsement policy; empty: it has none. None: it keeps the one it has.
+        std::optional<std::string> policy{};
     };
 
     using Entries = std::map<std::string, Update, std::less<>>;
     using Namespaces = std::map<std::string, Entries, std::less<>>;
 
+    /// An update without a policy keeps what earlier ones have done to the key's policy.
     void Put(const std::string& name, const std::string& key, Update update);
 
     /// @return the change of a key; null if there is none

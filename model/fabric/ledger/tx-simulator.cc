@@ -8,6 +8,7 @@
 
 #include "fabric-rwset.pb.h"
 #include "range-query-reads.h"
+#include "written-keys.h"
 
 #include <set>
 #include <tuple>
@@ -63,6 +64,20 @@ TxSimulator::DeleteState(const std::string& name, const std::string& key)
     PutState(name, key, {});
 }
 
+std::string
+TxSimulator::GetPolicy(const std::string& name, const std::string& key)
+{
+    GetState(name, key);
+    const auto* policy = m_state.FindPolicy(name, key);
+    return policy ? *policy : std::string();
+}
+
+void
+TxSimulator::PutPolicy(const std::string& name, const std::string& key, std::string policy)
+{
+    m_namespaces[name].policies[key] = std::move(policy);
+}
+
 TxSimulator::RangeIterator
 TxSimulator::GetStateRange(const std::string& name,
                            const std::string& start,
@@ -109,6 +124,14 @@ TxSimulator::GetReadWriteSet() const
             write->set_key(key);
             write->set_is_delete(value.empty());
             write->set_value(value);
+        }
+        for (const auto& [key, policy] : recorded.policies)
+        {
+            auto* write = set.add_metadata_writes();
+            write->set_key(key);
+            auto* parameter = write->add_entries();
+            parameter->set_name(VALIDATION_PARAMETER);
+            parameter->set_value(policy);
         }
         auto* entry = sets.add_ns_rwset();
         entry->set_namespace_(name);

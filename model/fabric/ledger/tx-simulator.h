@@ -36,7 +36,7 @@ class RangeQueryReads;
  *
  * Source: Hyperledger Fabric v2.4.3, core/ledger/kvledger/txmgmt/txmgr (tx_simulator.go,
  * query_executor.go) and rwsetutil/rwset_builder.go.
- * Left out: private data collections, key-level endorsement (metadata writes), rich queries.
+ * Left out: private data collections, rich queries.
  */
 class TxSimulator
 {
@@ -71,6 +71,11 @@ class TxSimulator
     void PutState(const std::string& name, const std::string& key, std::string value);
     void DeleteState(const std::string& name, const std::string& key);
 
+    /// Reads a key. @return its endorsement policy; empty if it has none
+    std::string GetPolicy(const std::string& name, const std::string& key);
+    /// Writes a key's endorsement policy, without reading the key. @param policy empty: none
+    void PutPolicy(const std::string& name, const std::string& key, std::string policy);
+
     /// @param end is not included; empty: the range has no end
     RangeIterator GetStateRange(const std::string& name,
                                 const std::string& start,
@@ -85,6 +90,7 @@ class TxSimulator
     {
         std::map<std::string, std::optional<StateVersion>> reads;
         std::map<std::string, std::string> writes; //!< empty value: deleted
+        std::map<std::string, std::string> policies;
         std::vector<std::shared_ptr<RangeQueryReads>> ranges;
     };
 

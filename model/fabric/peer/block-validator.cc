@@ -21,7 +21,8 @@ namespace iotledger
 
 BlockValidator::BlockValidator(const PeerRuntime& runtime, PeerChannel& channel)
     : m_runtime(runtime),
-      m_channel(channel)
+      m_channel(channel),
+      m_endorsements(channel)
 {
 }
 
@@ -47,6 +48,7 @@ BlockValidator::StartWorkers()
         std::max(1,
                  static_cast<int>(std::min<uint32_t>(pool, static_cast<uint32_t>(transactions))));
     m_running = workers;
+    m_endorsements.BeginBlock();
     for (int worker = 0; worker < workers; worker++)
     {
         StartWorker(transactions * worker / workers, transactions * (worker + 1) / workers);
@@ -113,29 +115,9 @@ BlockValidator::Judge(const std::string& envelope)
     {
         return {transaction.laterCode, creator.cost};
     }
-    auto judgement = JudgeEndorsements(transaction);
-    judgement.cost += creator.cost;
-    return judgement;
-}
-
-BlockValidator::Judgement
-BlockValidator::JudgeEndorsements(const CheckedTransaction& transaction)
-{
-    // The policy of each written namespace judges the same signatures. As in Fabric, they are
-    // verified again for each.
-    Judgement judgement{fabric::VALID, Time()};
-    for (const auto& name : transaction.namespaces)
-    {
-        const auto signers = m_channel.FindSigners(transaction.endorsements, judgement.cost);
-        const auto policy = m_channel.FindEndorsementPolicy(name);
-        if (!policy || !policy->Evaluate(signers))
-        {
-            judgement.code =
-                policy ? fabric::ENDORSEMENT_POLICY_FAILURE : fabric::INVALID_CHAINCODE;
-            break;
-        }
-    }
-    return judgement;
+    auto cost = creator.cost;
+    const auto code = m_endorsements.Judge(transaction, envelope, cost);
+    return {code, cost};
 }
 
 } // namespace iotledger

@@ -7,6 +7,7 @@
 #ifndef BLOCK_VALIDATOR_H
 #define BLOCK_VALIDATOR_H
 
+#include "endorsement-validator.h"
 #include "fabric-common.pb.h"
 #include "transaction-check.h"
 
@@ -61,10 +62,10 @@ class BlockValidator
     /// Judges transactions [@p first, @p end) as one task.
     void StartWorker(int first, int end);
     Judgement Judge(const std::string& envelope);
-    Judgement JudgeEndorsements(const CheckedTransaction& transaction);
 
     const PeerRuntime& m_runtime;
     PeerChannel& m_channel;
+    EndorsementValidator m_endorsements;
     const fabric::Block* m_block{nullptr};
     Done m_done;
     std::vector<uint8_t> m_codes;

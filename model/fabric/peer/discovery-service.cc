@@ -226,7 +226,7 @@ DiscoveryService::DescribeEndorsers(const fabric::DiscoveryQuery& query) const
         descriptor.set_chaincode(chaincodes.front());
         const auto groups = AddEndorsers(descriptor, chaincodes, peers);
         AddLayouts(descriptor,
-                   FindLayouts(m_runtime, *m_channels.at(query.channel()), chaincodes),
+                   FindLayouts(m_runtime, *m_channels.at(query.channel()), interest),
                    groups);
         if (descriptor.layouts().empty())
         {

@@ -7,6 +7,7 @@
 #include "endorser.h"
 
 #include "fabric-rwset.pb.h"
+#include "key-policy-interest.h"
 #include "peer-channel.h"
 #include "peer-runtime.h"
 
@@ -276,6 +277,11 @@ void
 Endorser::Endorse(const JobPtr& job)
 {
     m_executing.erase(job->execution);
+    const auto& ledger = job->channel->kept.ledger; // it may change once the lock is released
+    AddInterest(job->result.readWriteSet, job->outcome.response);
+    AddKeyPolicies(job->result.readWriteSet,
+                   ledger.GetState(),
+                   *job->outcome.response.mutable_interest());
     job->isLocked = false;
     job->channel->lock.UnlockForReading();
     const auto& result = job->result;
@@ -293,7 +299,6 @@ Endorser::Endorse(const JobPtr& job)
     auto& response = job->outcome.response;
     *response.mutable_response() = *answer;
     response.set_payload(ToText(payload));
-    AddInterest(result.readWriteSet, response);
     auto cost = m_runtime.costs.endorseResult +
                 CostOfBytes(m_runtime.costs.proposalByte, payload.GetSize());
     if (result.status < ChaincodeResponse::ERROR_THRESHOLD)

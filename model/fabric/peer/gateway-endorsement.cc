@@ -6,6 +6,7 @@
 
 #include "gateway-endorsement.h"
 
+#include "key-policy-interest.h"
 #include "peer-channel.h"
 #include "peer-runtime.h"
 
@@ -23,40 +24,72 @@ namespace iotledger
 namespace
 {
 
-/// @return the endorsement policies of @p chaincodes; none if one of them has no policy.
+/// @return the endorsement policies that @p interest asks for; none if one cannot be found.
 std::vector<SignaturePolicy>
-FindEndorsementPolicies(PeerChannel& channel, const std::vector<std::string>& chaincodes)
+FindEndorsementPolicies(PeerChannel& channel, const fabric::ChaincodeInterest& interest)
 {
-    std::vector<SignaturePolicy> policies;
-    for (const auto& chaincode : chaincodes)
+    auto policies = ReadKeyPolicies(interest);
+    if (!policies)
     {
-        const auto policy = channel.FindEndorsementPolicy(chaincode);
+        return {};
+    }
+    for (const auto& call : interest.chaincodes())
+    {
+        const auto policy = channel.FindEndorsementPolicy(call.name());
         if (!policy)
         {
             return {};
         }
-        policies.push_back(policy->ToSignaturePolicy());
+        if (!call.disregard_namespace_policy())
+        {
+            policies->push_back(policy->ToSignaturePolicy());
+        }
     }
-    return policies;
+    return std::move(*policies);
 }
 
-/// @return a plan with the layouts that meet the endorsement policies of all @p chaincodes, in
+/// @return the layouts that meet @p policies, which are those of @p interest.
+std::vector<EndorsementPlan::Layout>
+ListLayoutsFor(const fabric::ChaincodeInterest& interest,
+               const std::vector<SignaturePolicy>& policies,
+               const SignaturePolicy::Draw& draw)
+{
+    if (policies.empty())
+    {
+        return {};
+    }
+    const auto& calls = interest.chaincodes();
+    const bool hasKeys = std::any_of(calls.begin(), calls.end(), [](const auto& call) {
+        return !call.key_policies().empty();
+    });
+    return hasKeys ? ListSmallestLayouts(policies, draw) : ListLayouts(policies, draw);
+}
+
+/// @return the interest of a transaction that needs only the policy of @p chaincode.
+fabric::ChaincodeInterest
+MakeDefaultInterest(const std::string& chaincode)
+{
+    fabric::ChaincodeInterest interest;
+    interest.add_chaincodes()->set_name(chaincode);
+    return interest;
+}
+
+/// @return a plan with the layouts that meet all endorsement policies of @p interest, in
 /// random order, but those with the organisation @p preferred first (registry.go, endorsementPlan).
 EndorsementPlan
 PlanEndorsement(const PeerRuntime& runtime,
                 PeerChannel& channel,
-                const std::vector<std::string>& chaincodes,
+                const fabric::ChaincodeInterest& interest,
                 const std::string& preferred,
                 EndorsementPlan::Groups groups)
 {
     const auto draw = [&runtime](uint32_t bound) { return runtime.Draw(bound); };
-    auto policies = FindEndorsementPolicies(channel, chaincodes);
+    auto policies = FindEndorsementPolicies(channel, interest);
     if (LayoutSampler::IsNeeded(policies))
     {
         return {std::move(groups), LayoutSampler(std::move(policies), preferred, draw)};
     }
-    auto layouts =
-        policies.empty() ? std::vector<EndorsementPlan::Layout>() : ListLayouts(policies, draw);
+    auto layouts = ListLayoutsFor(interest, policies, draw);
     runtime.Shuffle(layouts);
     std::stable_partition(layouts.begin(), layouts.end(), [&preferred](const auto& layout) {
         return layout.count(preferred) > 0;
@@ -69,14 +102,10 @@ PlanEndorsement(const PeerRuntime& runtime,
 std::vector<EndorsementPlan::Layout>
 FindLayouts(const PeerRuntime& runtime,
             PeerChannel& channel,
-            const std::vector<std::string>& chaincodes)
+            const fabric::ChaincodeInterest& interest)
 {
-    const auto policies = FindEndorsementPolicies(channel, chaincodes);
-    if (policies.empty())
-    {
-        return {};
-    }
-    return ListLayouts(policies, [&runtime](uint32_t bound) { return runtime.Draw(bound); });
+    const auto draw = [&runtime](uint32_t bound) { return runtime.Draw(bound); };
+    return ListLayoutsFor(interest, FindEndorsementPolicies(channel, interest), draw);
 }
 
 GatewayEndorsement::GatewayEndorsement(const PeerRuntime& runtime,
@@ -132,7 +161,7 @@ GatewayEndorsement::Start()
     {
         m_firstChoices = PlanEndorsement(m_runtime,
                                          m_channel,
-                                         {m_unpacked.chaincode},
+                                         MakeDefaultInterest(m_unpacked.chaincode),
                                          m_directory.GetMsp(),
                                          groups)
                              .TakeEndorsers();
@@ -177,15 +206,9 @@ GatewayEndorsement::AskFirst()
 void
 GatewayEndorsement::MakePlan(uint32_t first, const fabric::ProposalResponse& response)
 {
-    std::vector<std::string> chaincodes;
-    for (const auto& call : response.interest().chaincodes())
-    {
-        chaincodes.push_back(call.name());
-    }
-    if (chaincodes.empty())
-    {
-        chaincodes.push_back(m_unpacked.chaincode);
-    }
+    const auto interest = response.interest().chaincodes().empty()
+                              ? MakeDefaultInterest(m_unpacked.chaincode)
+                              : response.interest();
     auto groups = m_directory.FindEndorsers(m_channel.GetName(), m_unpacked.chaincode);
     std::string preferred;
     for (const auto& [msp, peers] : groups)
@@ -195,7 +218,7 @@ GatewayEndorsement::MakePlan(uint32_t first, const fabric::ProposalResponse& res
             preferred = msp;
         }
     }
-    m_plan = PlanEndorsement(m_runtime, m_channel, chaincodes, preferred, std::move(groups));
+    m_plan = PlanEndorsement(m_runtime, m_channel, interest, preferred, std::move(groups));
     if (!m_plan->IsPossible())
     {
         m_done({GrpcCode::FAILED_PRECONDITION,

@@ -29,8 +29,8 @@ class PeerRuntime;
  * signed. Internal.
  *
  * The best peer of the gateway's own organisation endorses first. Its response names the chaincodes
- * involved, whose endorsement policies give the plan for the other endorsers. These are asked in
- * parallel.
+ * involved and the policies of written keys, which give the plan for the other endorsers. These are
+ * asked in parallel.
  *
  * Source: Hyperledger Fabric v2.4.3, internal/pkg/gateway/api.go (Endorse, planFromFirstEndorser,
  * processProposal).
@@ -73,10 +73,10 @@ class GatewayEndorsement : public std::enable_shared_from_this<GatewayEndorsemen
     std::string m_errors;
 };
 
-/// @return the layouts that meet the endorsement policies of all @p chaincodes, by MSP. Internal.
+/// @return the layouts that meet all endorsement policies of @p interest, by MSP. Internal.
 std::vector<EndorsementPlan::Layout> FindLayouts(const PeerRuntime& runtime,
                                                  PeerChannel& channel,
-                                                 const std::vector<std::string>& chaincodes);
+                                                 const fabric::ChaincodeInterest& interest);
 
 } // namespace iotledger
 } // namespace ns3

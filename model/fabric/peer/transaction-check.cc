@@ -12,6 +12,7 @@
 #include "ns3/fabric-message.h"
 #include "ns3/fabric-proposal.h"
 #include "ns3/result-cache.h"
+#include "ns3/written-keys.h"
 
 #include <optional>
 #include <set>
@@ -34,6 +35,7 @@ Share(const std::string& bytes)
 struct Namespaces
 {
     bool isRepeated{false}; //!< whether one occurs twice
+    bool hasPoliciesOrCollections{false};
     std::set<std::string> written;
 };
 
@@ -56,7 +58,9 @@ ReadNamespaces(const std::string& results)
             return std::nullopt;
         }
         namespaces.isRepeated |= !seen.insert(set.namespace_()).second;
-        if (!kv.writes().empty())
+        const bool hasMore = !kv.metadata_writes().empty() || set.collection_hashed_rwset_size() > 0;
+        namespaces.hasPoliciesOrCollections |= hasMore;
+        if (!kv.writes().empty() || (hasMore && !ListWrittenKeys(set).empty()))
         {
             namespaces.written.insert(set.namespace_());
         }
@@ -111,6 +115,7 @@ CheckAction(const fabric::ChaincodeEndorsedAction& endorsed,
         return fabric::ILLEGAL_WRITESET;
     }
     checked.event = Share(action->events());
+    checked.hasPoliciesOrCollections = namespaces->hasPoliciesOrCollections;
     namespaces->written.insert(checked.chaincode);
     checked.namespaces.assign(namespaces->written.begin(), namespaces->written.end());
     return fabric::VALID;

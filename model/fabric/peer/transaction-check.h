@@ -50,6 +50,8 @@ struct CheckedTransaction
     std::vector<std::string> namespaces; //!< written to, and that of its chaincode
     SharedBytes event;                   //!< ChaincodeEvent, or empty
     SharedBytes config;                  //!< ConfigEnvelope of a configuration
+    /// Whether it writes the endorsement policy of a key, or uses a private data collection.
+    bool hasPoliciesOrCollections{false};
 };
 
 /// @return what is kept for the other peers, which get the same block.
