@@ -270,7 +270,10 @@ DescribeFabric()
             {"count", "Number of consenters now."}}},
     };
     // clang-format on
-    section.tables = {TransactionRow::Describe(), BlockRow::Describe(), ConflictRow::Describe()};
+    section.tables = {TransactionRow::Describe(),
+                      BlockRow::Describe(),
+                      ConflictRow::Describe(),
+                      DisagreementRow::Describe()};
     section.brings = {"workload"};
     section.checkParts = [](const ScenarioValue& scenario, const ScenarioParts& parts) {
         if (!NeedsPlatformChaincode(parts) && !scenario.Find("workload") && !parts.Has("devices") &&
@@ -384,6 +387,62 @@ ConflictRow::Describe()
         Column("changed_in", &Row::changedIn, "",
             "same-block if the read was still valid at the start of the block, otherwise "
             "earlier-block."),
+    });
+    // clang-format on
+    return table;
+}
+
+const ResultTable&
+DisagreementRow::Describe()
+{
+    using Row = DisagreementRow;
+    // clang-format off
+    static const auto table = DescribeTable("disagreements", ResultTable::Join::APPEND,
+        "One row per peer whose result of a proposal differs from that of the first peer that "
+        "executed it.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("time_s", &Row::time, "s", "When the other peer had its result."),
+        Column("round", &Row::round, "",
+            "Round of the transaction, as in transactions.csv. This and the next five columns "
+            "are empty for a real program's transaction."),
+        Column("id", &Row::id, "", "Index of the transaction, as in transactions.csv."),
+        Column("attempt", &Row::attempt, "", "Number of the attempt, from 1."),
+        Column("client", &Row::client, "", "The sender."),
+        Column("operation", &Row::operation, "", "The operation that it calls."),
+        Column("code", &Row::code, "",
+            "How the attempt ended. It can be VALID if enough other peers agreed."),
+        Column("transaction", &Row::transaction, "", "The transaction ID."),
+        Column("channel", &Row::channel, "", "Channel of the transaction."),
+        Column("chaincode", &Row::chaincode, "", "The chaincode that was called."),
+        Column("function", &Row::function, "", "The function that was called."),
+        Column("cause", &Row::cause, "",
+            "chaincode: it is not deterministic, since both peers read the same state. "
+            "block-height: one peer had committed a change to what both read. private-data: one "
+            "peer lacks a private value. unknown: the heights differ and the chaincode ran a "
+            "history query or a rich query."),
+        Column("difference", &Row::difference, "",
+            "The first of these that differs: read-version, range-results, status, written-value "
+            "or private-hash, written-keys, key-policy, read-keys, range-bounds, event, "
+            "response, chaincode-version, other."),
+        Column("namespace", &Row::owner, "",
+            "The chaincode that owns the key. Empty for a status, an event and a response."),
+        Column("collection", &Row::collection, "",
+            "The key's private data collection. Empty for a public key."),
+        Column("key", &Row::key, "",
+            "The key, the start of the range or the name of the event, escaped as in "
+            "conflicts.csv and clipped to 200 bytes. A private key appears as its hash, unless "
+            "it is an argument of the call."),
+        Column("peer", &Row::peer, "", "The peer that executed the proposal first."),
+        Column("height", &Row::height, "", "Number of blocks in its ledger at that time."),
+        Column("value", &Row::value, "",
+            "What it had: the value, version, status or policy, or a key that only it used. At "
+            "most 80 bytes around the first difference, escaped like the key."),
+        Column("other_peer", &Row::otherPeer, "", "The peer whose result differs."),
+        Column("other_height", &Row::otherHeight, "",
+            "Number of blocks in the other peer's ledger."),
+        Column("other_value", &Row::otherValue, "", "What the other peer had."),
+        Column("differences", &Row::differences, "",
+            "Number of all differences between the two results."),
     });
     // clang-format on
     return table;

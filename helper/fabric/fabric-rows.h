@@ -78,6 +78,37 @@ struct ConflictRow
     std::string_view changedIn;
 };
 
+/// A row of disagreements.csv. @ingroup iot-ledger
+struct DisagreementRow
+{
+    static const ResultTable& Describe(); //!< in fabric-keys.cc
+
+    uint64_t run{0};
+    TimeCell time;
+    std::string_view round;
+    std::optional<uint64_t> id;
+    std::optional<uint64_t> attempt;
+    std::string_view client;
+    std::string_view operation;
+    std::string_view code;
+    std::string_view transaction;
+    std::string_view channel;
+    std::string_view chaincode;
+    std::string_view function;
+    std::string_view cause;
+    std::string_view difference;
+    std::string_view owner;
+    std::string_view collection;
+    std::string_view key;
+    std::string_view peer;
+    uint64_t height{0};
+    std::string_view value;
+    std::string_view otherPeer;
+    uint64_t otherHeight{0};
+    std::string_view otherValue;
+    uint64_t differences{0};
+};
+
 } // namespace iotledger
 } // namespace ns3
 

@@ -153,6 +153,7 @@ LedgerPart::Write(const std::string& folder) const
     m_recorder.GetTransactions().Write(folder + "/transactions.csv");
     m_recorder.MakeBlocks().Write(folder + "/blocks.csv");
     m_recorder.GetConflicts().Write(folder + "/conflicts.csv");
+    m_recorder.GetDisagreements().MakeTable().Write(folder + "/disagreements.csv");
     if (!m_network.scenario.Get<LedgerSettings>().workload.rounds.empty())
     {
         auto report = CaliperReport::MakeTable();

@@ -6,6 +6,7 @@
 
 #include "ledger-recorder.h"
 
+#include "cell-spelling.h"
 #include "fabric-peer.pb.h"
 
 #include "ns3/event-log.h"
@@ -13,7 +14,6 @@
 #include "ns3/fabric-rows.h"
 #include "ns3/simulator.h"
 #include "ns3/trace-handlers.h"
-#include "ns3/utf8.h"
 
 #include <algorithm>
 
@@ -27,37 +27,14 @@ namespace
 
 using Text = const std::string&;
 
-/// @return a key as text. Each byte of what cannot be printed becomes \xNN, as do a backslash and
-/// U+10FFFF, which ends ranges.
-std::string
-SpellKey(std::string_view key)
-{
-    constexpr std::string_view DIGITS = "0123456789abcdef";
-    std::string text;
-    while (!key.empty())
-    {
-        const auto letter = key.substr(0, std::max<std::size_t>(GetUtf8CharacterSize(key), 1));
-        const bool isPlain = GetTextPrefix(letter) == letter.size() &&
-                             letter.find_first_of("\t\r\n\\") == std::string_view::npos &&
-                             letter != LAST_UTF8_CHARACTER;
-        for (const char byte : letter)
-        {
-            const auto code = static_cast<unsigned char>(byte);
-            text += isPlain ? std::string{byte}
-                            : std::string{'\\', 'x', DIGITS[code / 16], DIGITS[code % 16]};
-        }
-        key.remove_prefix(letter.size());
-    }
-    return text;
-}
-
 } // namespace
 
 LedgerRecorder::LedgerRecorder(uint64_t run, EventLog& events)
     : m_run(run),
       m_events(events),
       m_transactions(MakeCsvTable(TransactionRow::Describe())),
-      m_conflicts(MakeCsvTable(ConflictRow::Describe()))
+      m_conflicts(MakeCsvTable(ConflictRow::Describe())),
+      m_disagreements(run)
 {
 }
 
@@ -137,6 +114,7 @@ LedgerRecorder::AddAttempt(Attempts& attempts,
     {
         attempts.first = result.submitted;
     }
+    m_disagreements.HandleEnded({round, number, attempts.count, client, operation}, result);
     // A client that has given up has not heard of the conflict.
     const auto found = m_found.extract(result.transactionId);
     if (!found || result.committed.IsStrictlyNegative())
@@ -189,6 +167,12 @@ const CsvTable&
 LedgerRecorder::GetConflicts() const
 {
     return m_conflicts;
+}
+
+const DisagreementRecorder&
+LedgerRecorder::GetDisagreements() const
+{
+    return m_disagreements;
 }
 
 CsvTable
@@ -330,6 +314,11 @@ LedgerRecorder::WatchPeer(Ptr<FabricPeer> peer, const std::string& name)
                     }
                 }
             }));
+    peer->TraceConnectWithoutContext(
+        "ProposalExecuted",
+        MakeSink<const ProposalExecution&>([this, name](const ProposalExecution& execution) {
+            m_disagreements.HandleExecuted(name, execution);
+        }));
     peer->TraceConnectWithoutContext(
         "TransactionRejected",
         MakeSink<Text, uint64_t, Text, uint8_t>(

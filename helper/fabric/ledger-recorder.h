@@ -8,6 +8,7 @@
 #define LEDGER_RECORDER_H
 
 #include "ns3/csv-table.h"
+#include "ns3/disagreement-recorder.h"
 #include "ns3/fabric-network.h"
 #include "ns3/failure-tally.h"
 #include "ns3/read-conflict.h"
@@ -63,6 +64,7 @@ class LedgerRecorder
 
     const CsvTable& GetTransactions() const;
     const CsvTable& GetConflicts() const;
+    const DisagreementRecorder& GetDisagreements() const;
     CsvTable MakeBlocks() const; //!< in order of channel and number
 
     /// When a block came to be; negative times if it has not.
@@ -119,6 +121,7 @@ class LedgerRecorder
     EventLog& m_events;
     CsvTable m_transactions;
     CsvTable m_conflicts;
+    DisagreementRecorder m_disagreements;
     /// Channels and conflicts whose clients have not ended their attempts yet, by transaction id.
     std::map<std::string, std::pair<std::string, ReadConflict>> m_found;
     std::map<std::pair<std::string, uint64_t>, Attempts> m_retried; //!< by round and number

@@ -278,6 +278,7 @@ Endorser::Endorse(const JobPtr& job)
 {
     m_executing.erase(job->execution);
     const auto& ledger = job->channel->kept.ledger; // it may change once the lock is released
+    const auto height = ledger.GetHeight();
     AddInterest(job->result.readWriteSet, job->outcome.response);
     AddKeyPolicies(job->result.readWriteSet,
                    ledger.GetState(),
@@ -299,6 +300,14 @@ Endorser::Endorse(const JobPtr& job)
     auto& response = job->outcome.response;
     *response.mutable_response() = *answer;
     response.set_payload(ToText(payload));
+    const auto& arguments = job->unpacked.input.args();
+    m_runtime.traces.proposalExecuted({job->channel->GetName(),
+                                       job->unpacked.GetTransactionId(),
+                                       job->unpacked.chaincode,
+                                       {arguments.begin(), arguments.end()},
+                                       height,
+                                       payload,
+                                       result.counts.historyPages > 0});
     auto cost = m_runtime.costs.endorseResult +
                 CostOfBytes(m_runtime.costs.proposalByte, payload.GetSize());
     if (result.status < ChaincodeResponse::ERROR_THRESHOLD)

@@ -208,6 +208,10 @@ FabricPeer::GetTypeId()
                             "Transactions of a block have read what others have changed since.",
                             MakeTraceSourceAccessor(&FabricPeer::conflictsFound),
                             "ns3::iotledger::FabricPeerTraces::ConflictsFoundCallback")
+            .AddTraceSource("ProposalExecuted",
+                            "A chaincode has answered a proposal, with success or with an error.",
+                            MakeTraceSourceAccessor(&FabricPeer::proposalExecuted),
+                            "ns3::iotledger::FabricPeerTraces::ProposalExecutedCallback")
             .AddTraceSource("Endorsed",
                             "A proposal has been endorsed.",
                             MakeTraceSourceAccessor(&FabricPeer::endorsed),

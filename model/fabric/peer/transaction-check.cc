@@ -58,7 +58,8 @@ ReadNamespaces(const std::string& results)
             return std::nullopt;
         }
         namespaces.isRepeated |= !seen.insert(set.namespace_()).second;
-        const bool hasMore = !kv.metadata_writes().empty() || set.collection_hashed_rwset_size() > 0;
+        const bool hasMore =
+            !kv.metadata_writes().empty() || set.collection_hashed_rwset_size() > 0;
         namespaces.hasPoliciesOrCollections |= hasMore;
         if (!kv.writes().empty() || (hasMore && !ListWrittenKeys(set).empty()))
         {
