@@ -346,10 +346,12 @@ ExecutionDifference::Find(const ProposalExecution& one, const ProposalExecution&
         return contents.response.message().find(LACKS_PRIVATE_VALUE) != std::string::npos;
     };
     const bool haveOtherHeights = one.height != other.height;
-    const bool areReadsKnown = !one.hasUnrecordedReads && !other.hasUnrecordedReads;
+    const auto isInDoubt = [haveOtherHeights](const ProposalExecution& execution) {
+        return execution.hasUsedOtherChannel || (haveOtherHeights && execution.hasUnrecordedReads);
+    };
     difference.cause = haveOtherHeights && list.hasOtherState    ? "block-height"
                        : lacksValue(first) != lacksValue(second) ? "private-data"
-                       : haveOtherHeights && !areReadsKnown      ? "unknown"
+                       : isInDoubt(one) || isInDoubt(other)      ? "unknown"
                                                                  : "chaincode";
     return difference;
 }

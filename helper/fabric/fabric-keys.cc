@@ -418,8 +418,8 @@ DisagreementRow::Describe()
         Column("cause", &Row::cause, "",
             "chaincode: it is not deterministic, since both peers read the same state. "
             "block-height: one peer had committed a change to what both read. private-data: one "
-            "peer lacks a private value. unknown: the heights differ and the chaincode ran a "
-            "history query or a rich query."),
+            "peer lacks a private value. unknown: the read set does not show all that was read, "
+            "and that may have differed."),
         Column("difference", &Row::difference, "",
             "The first of these that differs: read-version, range-results, status, written-value "
             "or private-hash, written-keys, key-policy, read-keys, range-bounds, event, "

@@ -143,7 +143,8 @@ def test_these_runs_have_rows_in_nearly_every_table(results):
     filled = {path.stem for result in results.values() for path in result.folder.glob("*.csv")
               if path.read_text(encoding="utf-8").count("\n") > 1}
 
-    assert set(TABLES) - filled == {"conflicts", "guests"}  # random scenarios and the tests of serve have these
+    # Random scenarios, test_disagreements.py and the tests of serve have these.
+    assert set(TABLES) - filled - {"disagreements"} == {"conflicts", "guests"}
 
 
 @pytest.mark.parametrize("old, new, fault", [

@@ -20,10 +20,11 @@ ATTACKS = (  # those that are attacks
 )
 
 TEXTS = (  # columns that are text in every table that has them
-    "Name", "application", "cause", "changed_in", "channel", "client", "detail", "end", "event", "exchange", "from",
-    "group", "host", "key", "kind", "message", "node", "operation", "outcome", "peer", "protocol", "provider",
+    "Name", "application", "cause", "chaincode", "changed_in", "channel", "client", "collection", "detail",
+    "difference", "end", "event", "exchange", "from", "function", "group", "host", "key", "kind", "message",
+    "namespace", "node", "operation", "other_peer", "other_value", "outcome", "peer", "protocol", "provider",
     "publisher", "queue", "range_end", "reason", "receiver", "role", "round", "server", "service", "source", "stream",
-    "subscriber", "target", "to", "topic", "viewer",
+    "subscriber", "target", "to", "topic", "transaction", "value", "viewer",
 )
 
 PROFILE_KEYS = (  # keys that name a profile
@@ -297,6 +298,53 @@ TABLES: dict[str, dict[str, Any]] = {
             "time_s": ("real", "s", "When node.record was called."),
             "node": ("text", "", "The device."),
             "group": ("text", "", "Group of the device."),
+        },
+    },
+    "disagreements": {
+        "row": "One row per peer whose result of a proposal differs from that of the first peer that executed it.",
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "time_s": ("real", "s", "When the other peer had its result."),
+            "round": (
+                "text", "",
+                "Round of the transaction, as in transactions.csv. This and the next five columns are empty for a"
+                " real program's transaction."),
+            "id": ("integer", "", "Index of the transaction, as in transactions.csv."),
+            "attempt": ("integer", "", "Number of the attempt, from 1."),
+            "client": ("text", "", "The sender."),
+            "operation": ("text", "", "The operation that it calls."),
+            "code": ("text", "", "How the attempt ended. It can be VALID if enough other peers agreed."),
+            "transaction": ("text", "", "The transaction ID."),
+            "channel": ("text", "", "Channel of the transaction."),
+            "chaincode": ("text", "", "The chaincode that was called."),
+            "function": ("text", "", "The function that was called."),
+            "cause": (
+                "text", "",
+                "chaincode: it is not deterministic, since both peers read the same state. block-height: one peer"
+                " had committed a change to what both read. private-data: one peer lacks a private value. "
+                "unknown: the heights differ and the chaincode ran a history query or a rich query."),
+            "difference": (
+                "text", "",
+                "The first of these that differs: read-version, range-results, status, written-value or "
+                "private-hash, written-keys, key-policy, read-keys, range-bounds, event, response, "
+                "chaincode-version, other."),
+            "namespace": ("text", "", "The chaincode that owns the key. Empty for a status, an event and a response."),
+            "collection": ("text", "", "The key's private data collection. Empty for a public key."),
+            "key": (
+                "text", "",
+                "The key, the start of the range or the name of the event, escaped as in conflicts.csv and "
+                "clipped to 200 bytes. A private key appears as its hash, unless it is an argument of the call."),
+            "peer": ("text", "", "The peer that executed the proposal first."),
+            "height": ("integer", "", "Number of blocks in its ledger at that time."),
+            "value": (
+                "text", "",
+                "What it had: the value, version, status or policy, or a key that only it used. At most 80 bytes "
+                "around the first difference, escaped like the key."),
+            "other_peer": ("text", "", "The peer whose result differs."),
+            "other_height": ("integer", "", "Number of blocks in the other peer's ledger."),
+            "other_value": ("text", "", "What the other peer had."),
+            "differences": ("integer", "", "Number of all differences between the two results."),
         },
     },
     "events": {

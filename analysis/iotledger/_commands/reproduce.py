@@ -38,7 +38,7 @@ def add_parser(commands: Commands) -> None:
 
 def execute(options: argparse.Namespace) -> int:
     """Executes the command. @return the exit code"""
-    from ..reproduce import fabric, fidelity, mqtt, storm, tcp, validation
+    from ..reproduce import fabric, fidelity, key_level, mqtt, storm, tcp, validation
 
     if options.runs is not None and options.what != "validation":
         raise BadInput("reproduce: --runs applies only to 'validation'")
@@ -60,6 +60,8 @@ def execute(options: argparse.Namespace) -> int:
         out = options.out / "validation"
         runs = options.runs or validation.MEASURED
         code = _reproduce(out, lambda: validation.run(out, options.jobs, runs))
+        if code == DONE and options.runs is None:
+            code = _reproduce(out, lambda: key_level.run(out / "key-level"))
     if code == DONE and has_tcp:
         out = options.out / "tcp"
         code = _reproduce(out, lambda: tcp.run(out, options.jobs))
@@ -72,7 +74,7 @@ def execute(options: argparse.Namespace) -> int:
     return code
 
 
-def _reproduce(out: Path, reproduce: Callable[[], None]) -> int:
+def _reproduce(out: Path, reproduce: Callable[[], object]) -> int:
     """@return the exit code of one comparison, which writes to @p out."""
     from .._runs import sweeps
 

@@ -62,6 +62,7 @@ class Result:
     guests = _described("guests")
     transactions = _described("transactions")
     conflicts = _described("conflicts")
+    disagreements = _described("disagreements")
     blocks = _described("blocks")
     caliper = _described("caliper")
     events = _described("events")

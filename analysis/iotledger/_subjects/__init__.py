@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """What each result table means and shows: a `Subject` for each, and the one list of them."""
 
-from . import (balance, blocks, conflicts, deliveries, devices, events, failures, guests, handshakes, load, operations,
-               publishes, requests, resources, rounds, streams, telemetry, transactions)
+from . import (balance, blocks, conflicts, deliveries, devices, disagreements, events, failures, guests, handshakes,
+               load, operations, publishes, requests, resources, rounds, streams, telemetry, transactions)
 
 SUBJECTS = (  # in the order of the report and of the terminal
     operations.Operations(),
@@ -17,6 +17,7 @@ SUBJECTS = (  # in the order of the report and of the terminal
     rounds.Rounds(),
     transactions.Transactions(),
     conflicts.Conflicts(),
+    disagreements.Disagreements(),
     blocks.Blocks(),
     guests.Guests(),
     events.Events(),

@@ -277,6 +277,7 @@ ChaincodeCall::SetValidationParameter(const std::string& collection,
         return;
     }
     CheckEncoding(key);
+    BeginWrite("PUT_STATE_METADATA");
     CountWrite(key + '\xff', m_transaction.counts.puts); // a batch has it beside the key's value
     m_transaction.counts.bytesOut += key.size() + policy.size();
     m_transaction.simulator.PutPolicy(m_name, key, std::move(policy));
@@ -303,6 +304,7 @@ ChaincodeCall::FinishWriteBatch()
 ChaincodeStub::Page
 ChaincodeCall::Query(const StateQuery& query)
 {
+    m_transaction.hasUnrecordedReads |= query.rich || !query.collection.empty();
     for (const auto* text : {&query.start, &query.end, &query.bookmark})
     {
         CheckEncoding(*text);

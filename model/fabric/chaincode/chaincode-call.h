@@ -29,6 +29,7 @@ struct ChaincodeTransaction
     TxSimulator simulator;
     ChaincodeCounts counts;
     std::set<std::string> running; //!< NAME/CHANNEL of the chaincodes that have not returned yet
+    bool hasUnrecordedReads{false};
     bool hasWritten{false};
     bool hasReadPage{false}; //!< by a paginated query
 };

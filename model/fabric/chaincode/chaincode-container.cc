@@ -65,6 +65,7 @@ ChaincodeContainer::Execute(const Proposal& proposal) const
     result.event = call.GetEvent();
     result.version = m_chaincodes.at(proposal.chaincode).version;
     result.counts = transaction.counts;
+    result.hasUnrecordedReads = transaction.hasUnrecordedReads || result.counts.historyPages > 0;
     return result;
 }
 

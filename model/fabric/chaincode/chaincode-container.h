@@ -98,6 +98,7 @@ class ChaincodeContainer
         std::string version;      //!< of the chaincode, for its ChaincodeID
         ChaincodeCounts counts;
         bool isFound{true}; //!< false: it could not be run; message says why
+        bool hasUnrecordedReads{false}; //!< by a query that the read set does not cover
     };
 
     /// @param ledger must outlive the container

@@ -102,6 +102,7 @@ struct Endorser::Job
     Time peerSide;      //!< of each exchange
     Time chaincodeSide; //!< likewise
     bool isLocked{false};
+    bool hasUsedOtherChannel{false};
     Outcome outcome;
 };
 
@@ -195,6 +196,7 @@ Endorser::Simulate(const JobPtr& job)
     };
     call.encode = [&job] { return ToBytes(job->proposal.SerializeAsString()); };
     call.enter = [this, &job](const std::string& name, ChaincodeContainer::Proposal& copy) {
+        job->hasUsedOtherChannel = true;
         const auto other = m_channels.find(name);
         return other == m_channels.end() ? nullptr : Enter(*other->second, job->proposal, copy);
     };
@@ -307,7 +309,8 @@ Endorser::Endorse(const JobPtr& job)
                                        {arguments.begin(), arguments.end()},
                                        height,
                                        payload,
-                                       result.counts.historyPages > 0});
+                                       result.hasUnrecordedReads,
+                                       job->hasUsedOtherChannel});
     auto cost = m_runtime.costs.endorseResult +
                 CostOfBytes(m_runtime.costs.proposalByte, payload.GetSize());
     if (result.status < ChaincodeResponse::ERROR_THRESHOLD)

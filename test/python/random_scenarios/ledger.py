@@ -50,6 +50,8 @@ class LedgerDraw(Draw):
         base["workload.rounds"] = self._rounds(chaincode)
         if self.chance(0.25):
             self._add_chaincode(base)
+        if chaincode == "key-value":
+            self._add_key_policies(base)
         super().__init__(source, base)
         self.peers = [f"peer{peer}.{organization['name'].lower()}"
                       for organization in self.organizations
@@ -73,6 +75,15 @@ class LedgerDraw(Draw):
         endorsers = self.some([f"{own['name']}MSP" for own in self.organizations]) if self.chance(0.5) else []
         base["workload.operations"] = {"secret": {**call, "transient": {"v": "${uuid}"}, "endorsers": endorsers}}
         base["workload.rounds"].append(self._round("secret"))
+
+    def _add_key_policies(self, base: dict[str, Any]) -> None:
+        """A round that writes a few keys and their endorsement policies, reads them and deletes them."""
+        key, owners = "k${random:4}", ",".join(self.some([f"{own['name']}MSP" for own in self.organizations]))
+        calls = {"PutEP": [key, "1", owners], "SetEP": [key, "${msp}"], "GetPut": [key, key, "2"], "Del": [key]}
+        operations = {f"own{name}": {"function": name, "arguments": own} for name, own in calls.items()}
+        base.setdefault("workload.operations", {}).update(operations)
+        base["workload.rounds"].append({"label": "owned", "operations": dict.fromkeys(operations, 1), "txNumber": 20,
+                                        "rateControl": self._control(False)})
 
     def _rounds(self, chaincode: str) -> list[dict[str, Any]]:
         known = self.known = OPERATIONS[chaincode]

@@ -63,6 +63,7 @@ def find_faults(folder: Path, scenario: il.Scenario, end: float, seen: dict[str,
         transactions, blocks = _read(folder, "transactions"), _read(folder, "blocks")
         yield from _check_transactions(transactions, scenario)
         yield from _check_conflicts(_read(folder, "conflicts"), transactions)
+        yield from _check_disagreements(_read(folder, "disagreements"))
         yield from _check_blocks(blocks, transactions, scenario)
         if (folder / "caliper.csv").is_file():
             yield from _check_report(_read(folder, "caliper"), transactions)
@@ -199,6 +200,12 @@ def _check_transactions(rows: list[Row], scenario: il.Scenario) -> Iterator[str]
     lost = [row for row in rows if row["code"] in LOST]
     if lost and _is_calm(scenario):
         yield f"transactions.csv: lost, though nothing disturbs it: {lost[0]}"
+
+
+def _check_disagreements(rows: list[Row]) -> Iterator[str]:
+    for row in rows:
+        if row["cause"] == "chaincode":
+            yield f"disagreements.csv: a bundled chaincode is called not deterministic in {row}"
 
 
 def _check_conflicts(rows: list[Row], transactions: list[Row]) -> Iterator[str]:

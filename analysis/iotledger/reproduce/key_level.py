@@ -1,0 +1,93 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Replays calls with key-level endorsement policies that were made on a real network (doc/key-level-endorsement.rst).
+
+fabric-key-level.csv has the calls in their order, with the validation code and the size of each. The calls of a step
+were in one block. `named` has the organizations that the client chose as endorsers; if it is empty, the gateway chose.
+
+Source: one run of an unmodified Hyperledger Fabric v3.1.4, as native processes on one virtual machine with two cores.
+The network had two organizations with one peer each, one Raft orderer, LevelDB, TLS, identities from cryptogen and the
+endorsement policy MAJORITY. The chaincode `basic` was written in Go on the plain shim; `key-value` has its functions.
+Other work shared the machine, so no times are compared.
+"""
+
+from __future__ import annotations
+
+import csv
+import math
+from pathlib import Path
+from typing import IO, TYPE_CHECKING, Any, Sequence
+
+from .._runs import single
+from .comparison import Finding, write_csv
+
+if TYPE_CHECKING:
+    from .._parts.node import Node
+
+MEASURED = Path(__file__).with_name("fabric-key-level.csv")
+SOURCE = "Fabric 3.1.4, key-level endorsement"
+STEP = 2.0  # [s] between steps: the batch timeout, and time to commit
+GAP = 0.05  # [s] between the calls of a step, which keeps their order
+# Certificates and signatures vary by a few bytes. A further endorsement adds about 900 B, or 30 %.
+ENVELOPE_PERCENT = 0.5
+
+
+def read_calls() -> list[dict[str, str]]:
+    """The measured transactions."""
+    with open(MEASURED, encoding="utf-8", newline="") as file:
+        return list(csv.DictReader(file))
+
+
+async def client(node: Node, msp: str) -> None:
+    """Makes the calls of one organization's client, each at its time."""
+    begin, sent = node.now, []
+    steps = [call["step"] for call in read_calls()]
+    for index, call in enumerate(read_calls()):
+        if call["client"] == msp:
+            await node.sleep(begin + int(call["step"]) * STEP + (index - steps.index(call["step"])) * GAP - node.now)
+            sent.append(node.submit(call["function"], *call["arguments"].split(), endorsers=call["named"].split()))
+    for transaction in sent:
+        await transaction
+
+
+def make_scenario() -> dict[str, Any]:
+    """The measured network, with a client in each organization."""
+    return {"name": "key-level", "network": {"fidelity": "message", "transport": "tls"},
+            "fabric": {"version": "3.1", "organizations": 2, "orderers": 1, "BatchTimeout": "1s",
+                       "BatchSize": {"MaxMessageCount": 10}, "chaincode": "key-value", "chaincodeName": "basic"},
+            "devices": {group: {"program": f"{__name__}:client", "organization": name,
+                                "parameters": {"msp": f"{name}MSP"}}
+                        for group, name in (("first", "Org1"), ("second", "Org2"))}}
+
+
+def compare(transactions: Sequence[dict[str, Any]]) -> list[Finding]:
+    """The code and the size of each call. @param transactions rows of transactions.csv"""
+    findings = []
+    for call, row in zip(read_calls(), sorted(transactions, key=lambda row: row["submit_s"]), strict=True):
+        item = f"step {call['step']}, {call['case']}: {call['function']} {call['arguments']}"
+        endorsers = ("named " if call["named"] else "the gateway chose ") + call["endorsers"]
+        error = 100 * (row["envelope_bytes"] / int(call["envelope_bytes"]) - 1)
+        findings += [Finding(SOURCE, item, endorsers, "", call["code"], row["code"], math.nan,
+                             row["code"] == call["code"]),
+                     Finding(SOURCE, item, endorsers, "B", call["envelope_bytes"], str(row["envelope_bytes"]), error,
+                             abs(error) <= ENVELOPE_PERCENT)]
+    return findings
+
+
+def run(out: Path, stream: IO[str] | None = None) -> list[Finding]:
+    """Replays the calls, prints the comparison and writes comparison.csv into a folder."""
+    findings = compare(single.run(make_scenario()).transactions.to_dict("records"))
+    out.mkdir(parents=True, exist_ok=True)
+    write_csv(findings, out / "comparison.csv")
+    codes, sizes = findings[::2], findings[1::2]
+    lines = [f"{SOURCE}:",
+             f"{sum(code.holds for code in codes)} of {len(codes)} transactions have the measured validation code",
+             f"{sum(size.holds for size in sizes)} of {len(sizes)} envelopes are within {ENVELOPE_PERCENT:g} % of the "
+             f"measured size (at most {max(abs(size.error_percent) for size in sizes):.2f} % off), so they have as "
+             "many endorsements",
+             *(f"missed: {row.item}: measured {row.published}, simulated {row.simulated}"
+               for row in findings if not row.holds),
+             f"results: {out / 'comparison.csv'}"]
+    print("\n".join(lines), file=stream)
+    return findings
