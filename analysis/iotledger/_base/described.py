@@ -323,7 +323,7 @@ TABLES: dict[str, dict[str, Any]] = {
                 "text", "",
                 "chaincode: it is not deterministic, since both peers read the same state. block-height: one peer"
                 " had committed a change to what both read. private-data: one peer lacks a private value. "
-                "unknown: the heights differ and the chaincode ran a history query or a rich query."),
+                "unknown: the read set does not show all that was read, and that may have differed."),
             "difference": (
                 "text", "",
                 "The first of these that differs: read-version, range-results, status, written-value or "
