@@ -9,6 +9,7 @@
 #include "ns3/name-list.h"
 #include "ns3/own-parts.h"
 #include "ns3/rng-seed-manager.h"
+#include "ns3/run-interruption.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/shared-bytes.h"
 #include "ns3/simulated-clock.h"
@@ -116,6 +117,13 @@ PythonRun::PythonRun(Scenario scenario,
     m_simulation = std::make_unique<Simulation>(m_scenario->GetPoint(), run, traces, partition);
     g_currentRun = this;
     SimulatedClock::SetWatcher(m_heed.is_none() ? nullptr : &Heed);
+    if (!m_heed.is_none())
+    {
+        RunInterruption::SetCheck([] {
+            Heed();
+            return !GetCurrent().m_error.is_none();
+        });
+    }
 }
 
 PythonRun::~PythonRun()
@@ -175,6 +183,7 @@ PythonRun::Close()
     m_end = Simulator::Now();
     m_life.Cut();
     SimulatedClock::SetWatcher(nullptr);
+    RunInterruption::SetCheck(nullptr);
     auto simulation = std::move(m_simulation);
     Work([&simulation] { simulation.reset(); });
     for (const auto& [kind, name] : m_registered)

@@ -32,7 +32,7 @@ LAYERS = [
     {"model/platform": "services of IoT devices", "model/devices": "what a program can do"},
     {"model/fabric/client": "gateway client", "model/fabric/peer": "endorse, validate, gossip",
      "model/fabric/orderer": "order by Raft", "model/fabric/ca": "enrolment",
-     "model/workload": "rates of transactions"},
+     "model/fabric/shim": "real chaincode", "model/workload": "rates of transactions"},
     {"model/keys": "MTP, SSCP, strategies", "model/traffic": "telemetry",
      "model/fabric": "what a node runs with", "model/fabric/deliver": "blocks for who asks",
      "model/fabric/channel": "configuration, policies", "model/fabric/chaincode": "contracts"},

@@ -65,7 +65,8 @@ def table() -> str:
     for row in il.schema():
         kind = " | ".join(row["choices"]) or " ".join(filter(None, (row["type"], row["range"])))
         if row["own"]:
-            kind = " | ".join([*row["choices"], f"plug-in ({row['own']})"])
+            kind = " | ".join([*row["choices"], f"plug-in ({row['own']})",
+                               *["path", "address"] * (row["own"] == "chaincode")])
         default = f"``{row['default']}``" if row["default"] else ""
         lines.append(f"   * - ``{row['key']}``")
         lines += [f"     - {value}".rstrip() for value in (default, cell(kind), cell(row["help"]))]

@@ -6,6 +6,7 @@
 
 #include "chaincode-spec.h"
 
+#include "ns3/chaincode-source.h"
 #include "ns3/protobuf-coding.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/text-pattern.h"
@@ -22,13 +23,22 @@ namespace iotledger
 namespace
 {
 
-/// @return the name that a chaincode is installed by: its own, without a module and as Fabric
-/// allows it.
+/// @return the name that a chaincode is installed by: its own, without a module or a folder
+/// and as Fabric allows it.
 std::string
 NameChaincode(const std::string& chaincode)
 {
+    const ChaincodeSource source(chaincode);
+    if (source.kind == ChaincodeSource::Kind::ADDRESS)
+    {
+        return "chaincode";
+    }
+    const std::filesystem::path path(chaincode);
+    const auto own = source.kind == ChaincodeSource::Kind::FOLDER ? path.filename().string()
+                     : source.IsProgram()                         ? path.stem().string()
+                                          : chaincode.substr(chaincode.rfind(':') + 1);
     std::string name;
-    for (const char letter : chaincode.substr(chaincode.rfind(':') + 1))
+    for (const char letter : own)
     {
         if (std::isalnum(static_cast<unsigned char>(letter)) ||
             (!name.empty() && name.back() != '-'))

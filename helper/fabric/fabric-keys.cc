@@ -72,10 +72,18 @@ DescribeFabric()
             "Name of the channel. Multiple channels are numbered: mychannel1, mychannel2 …"),
         Own("fabric.channels", Form::COUNT, "1", "Number of channels.").UpTo(MOST_SERVERS),
         Own("fabric.chaincode", Form::CHOICE, "asset-transfer-basic",
-            "Chaincode that is deployed on every channel.")
+            "Chaincode that is deployed on every channel. A real one is named by its folder with "
+            "package.json or go.mod, its executable, or its address on loopback.")
             .WithChoices(chaincodes)
             .OrOwn(OWN_CHAINCODES.kind, "chaincodeParameters"),
-        OwnParameters("fabric.chaincodeParameters", "the chaincode plug-in"),
+        OwnParameters("fabric.chaincodeParameters",
+            "the chaincode plug-in, or environment variables of a real chaincode"),
+        Own("fabric.chaincodeProcess", Form::CHOICE, "",
+            "Which peers share the process of a real chaincode, and so its global variables. "
+            "Default: per-peer.").WithChoices({"per-peer", "per-organization", "shared"}).Optional(),
+        Own("fabric.chaincodeTimeout", Form::TIME, "",
+            "Real time that a real chaincode may take to start, and to answer a call. After it, the "
+            "run fails. Default: 30s.").AtLeast(Seconds(1)).Optional(),
         Own("fabric.chaincodeName", Form::TEXT, "none",
             "Name under which the chaincode is installed, and which transactions contain. none: "
             "the chaincode's own name."),

@@ -6,6 +6,7 @@
 
 #include "fabric-section.h"
 
+#include "ns3/chaincode-part.h"
 #include "ns3/configtx-keys.h"
 #include "ns3/fabric-checks.h"
 #include "ns3/fabric-keys.h"
@@ -269,6 +270,7 @@ class FabricSection : public Section
     {
         TakeFaults(point, point.GetSettings<LedgerSettings>()); // they have their nodes now
         CheckLedger(point);
+        CheckChaincodePrograms(point);
     }
 
     void Print(const ScenarioPoint& point, ScenarioValue& printed) const override

@@ -8,6 +8,7 @@
 
 #include "ns3/block-export.h"
 #include "ns3/chaincode-costs.h"
+#include "ns3/chaincode-part.h"
 #include "ns3/fabric-client-costs.h"
 #include "ns3/fabric-orderer-costs.h"
 #include "ns3/fabric-peer-costs.h"
@@ -27,13 +28,22 @@ namespace iotledger
 namespace
 {
 
-const PartMaker LEDGER_PART("fabric", [](Simulation& simulation) { simulation.Add<LedgerPart>(); });
+const PartMaker LEDGER_PART("fabric", [](Simulation& simulation) {
+    auto settings = MakeLedgerSettings(simulation.GetNetwork().scenario);
+    AddChaincodePart(simulation, settings);
+    simulation.Add<LedgerPart>(std::move(settings));
+});
 
 } // namespace
 
 LedgerPart::LedgerPart(SharedNetwork& network)
+    : LedgerPart(network, MakeLedgerSettings(network.scenario))
+{
+}
+
+LedgerPart::LedgerPart(SharedNetwork& network, FabricNetwork::Settings settings)
     : m_network(network),
-      m_settings(MakeLedgerSettings(network.scenario)),
+      m_settings(std::move(settings)),
       m_workload(CreateObject<WorkloadRun>()),
       m_course(CreateObject<LedgerCourse>()),
       m_recorder(network.run, network.events)

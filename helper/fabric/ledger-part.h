@@ -39,6 +39,7 @@ class LedgerPart : public SimulationPart
 {
   public:
     explicit LedgerPart(SharedNetwork& network); //!< @param network must outlive this
+    LedgerPart(SharedNetwork& network, FabricNetwork::Settings settings);
 
     void AddNodes() override;
     void Install(int64_t stream) override;

@@ -8,6 +8,7 @@
 
 #include "ns3/name-list.h"
 #include "ns3/own-parts.h"
+#include "ns3/program-name.h"
 #include "ns3/scenario-error.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/section.h"
@@ -307,7 +308,9 @@ ScenarioKey::Canonicalize(const std::string& text) const
         });
     if (!m_ownKind.empty() && choice == m_choices.end())
     {
-        return OwnParts::IsName(m_ownKind, text) ? std::optional(text) : std::nullopt;
+        const bool isProgram =
+            m_ownKind == OWN_CHAINCODES.kind && (IsProgramPath(text) || IsProgramAddress(text));
+        return isProgram || OwnParts::IsName(m_ownKind, text) ? std::optional(text) : std::nullopt;
     }
     if (!m_choices.empty() && choice == m_choices.end())
     {

@@ -6,6 +6,7 @@
 
 #include "scenario-tree.h"
 
+#include "ns3/program-name.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/unknown-key.h"
@@ -33,6 +34,33 @@ MakeEmpty(Kind kind, const ScenarioLocation& location)
     ScenarioValue value;
     value.kind = kind;
     value.location = location;
+    return value;
+}
+
+/// @return whether @p text names a real program, by a path or an address, in place of a plug-in.
+bool
+NamesProgram(const ScenarioKey& key, const std::string& text)
+{
+    return key.GetOwnKind() == OWN_CHAINCODES.kind && !OwnParts::IsName(key.GetOwnKind(), text) &&
+           (IsProgramPath(text) || IsProgramAddress(text));
+}
+
+/// @return the absolute path of a program, which may stand beside the scenario without ./ in front;
+/// any other value as it is.
+ScenarioValue
+ResolveProgram(const ScenarioKey& key, ScenarioValue value)
+{
+    if (!value.IsScalar() || key.GetOwnKind() != OWN_CHAINCODES.kind || value.text.empty())
+    {
+        return value;
+    }
+    const auto path = ResolvePath(value.text, value.location);
+    std::error_code ignored;
+    if (key.Canonicalize(value.text) ? NamesProgram(key, value.text) && IsProgramPath(value.text)
+                                     : std::filesystem::exists(path, ignored))
+    {
+        value.text = path.substr(0, std::max<std::size_t>(path.find_last_not_of('/') + 1, 1));
+    }
     return value;
 }
 
@@ -210,7 +238,7 @@ ResolveValue(const ScenarioKey& key,
     case ScenarioShape::PROFILE:
     case ScenarioShape::FILE:
         value.kind = Kind::SCALAR;
-        value.text = ReadScalar(key, written, name);
+        value.text = ReadScalar(key, ResolveProgram(key, written), name);
         if (key.GetShape() != ScenarioShape::SCALAR || !key.GetOwnKind().empty())
         {
             ResolveFiles(value, key.GetName());
@@ -433,7 +461,8 @@ FindOwnParts(const ScenarioValue& map,
         const auto& fields = ScenarioSchema::GetFields(pattern);
         const auto own = JoinKey(pattern, IsAmong(field, fields) ? field : "*");
         const auto* key = ScenarioSchema::Find(own);
-        if (key && !key->GetOwnKind().empty() && !IsAmong(value.text, key->GetChoices()))
+        if (key && !key->GetOwnKind().empty() && !IsAmong(value.text, key->GetChoices()) &&
+            !NamesProgram(*key, value.text))
         {
             uses.push_back({key->GetOwnKind(),
                             value.text,
@@ -541,7 +570,11 @@ ResolveFiles(ScenarioValue& value, const std::string& name)
     }
     else if (key && !key->GetOwnKind().empty())
     {
-        value.text = OwnParts::Resolve(value.text, value.location);
+        value = ResolveProgram(*key, value);
+        if (!NamesProgram(*key, value.text))
+        {
+            value.text = OwnParts::Resolve(value.text, value.location);
+        }
     }
     for (auto& item : value.items)
     {

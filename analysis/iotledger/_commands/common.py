@@ -81,10 +81,12 @@ class Printer:
 
     def __call__(self, tables: Any, summary: Any, scenario: Any) -> None:
         from .._results import answer, report
+        from .._subjects import chaincode_times
 
         self.answer = answer.of(tables, summary, scenario)
         self.has_failed = not all(self.answer.passed.values())
         print(self.answer)
+        chaincode_times.print_times(tables.folder)
         if self._prints_all:
             print()
             report.print_summary(tables)

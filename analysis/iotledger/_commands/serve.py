@@ -68,7 +68,8 @@ def execute(options: argparse.Namespace) -> int:
     except folders.OtherResults as error:
         raise BadInput(f"{one_line(error)}; choose another folder with --out, or add --replace") from None
     except core.RunError as error:
-        print(f"failed: {one_line(error)}", file=sys.stderr)
+        said, _, log = str(error).partition("\n")  # a real chaincode's
+        print(f"{log}\n\n" * bool(log) + f"failed: {said}", file=sys.stderr)
         return FAILED
     except (Exception, SystemExit) as error:
         if isinstance(error, OSError) and not is_blamed(error):

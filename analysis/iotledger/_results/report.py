@@ -16,7 +16,7 @@ from .._base.text import human, noun
 from .._figures import report_page
 from .._figures.figures import spoken
 from .._figures.report_page import MAX_ROWS, Fact, Opening, Section, Table, Verdict, sentence
-from .._subjects import SUBJECTS, events, failures, network
+from .._subjects import SUBJECTS, chaincode_times, events, failures, network
 from .._subjects.subject import WHOLE_RUN
 from .._subjects.tables import Tables
 from . import answer as answers, answer_panels, summary
@@ -55,6 +55,7 @@ def page(tables: Tables, numbers: pd.DataFrame, repetitions: int, scenario_yaml:
         subject.chapter: [] for subject in SUBJECTS if subject.chapter != "Devices" or tables.has_devices}
     for subject in tables.subjects:
         chapters.setdefault(subject.chapter, []).extend(subject.show(tables, numbers))
+    chapters[WHOLE_RUN] += chaincode_times.show(tables.folder)
     chapters[WHOLE_RUN] += [*events.show_all(tables), Section(tables=[_all_quantities(tables, numbers)])]
     has_headings = sum(bool(sections) for heading, sections in chapters.items() if heading != WHOLE_RUN) > 1
     swept = " × ".join(_swept(name, {point.values[key] for point in tables.points})

@@ -5,7 +5,7 @@
 
 It reads a task as JSON from standard input, runs it and writes the run's files and its manifest
 into the task's folder. What goes wrong is said on standard error, with exit code 1, or with
-`workers.OWN_ERROR` for an exception of the user's code.
+`workers.OWN_ERROR` for an exception of the user's code, or a real chaincode that has left a log.
 """
 
 from __future__ import annotations
@@ -28,15 +28,37 @@ from .._store import manifest
 
 REPORT_SECONDS = 0.5  # between two reports to the sweep
 
-RunPoint = Callable[[str, int, str, Mapping[str, Any]], Mapping[str, Any]]
+RunPoint = Callable[..., Mapping[str, Any]]  # with the arguments of `run_point`
 
 
-def run_point(scenario_file: str, run: int, out_dir: str,
-              traces: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Runs a scenario file without a sweep. @return the runner's statistics."""
+def run_point(scenario_file: str, run: int, out_dir: str, traces: Mapping[str, Any],
+              originals: Mapping[str, str] | None = None) -> Mapping[str, Any]:
+    """Runs a scenario file without a sweep. @param originals as `load` has them @return the runner's statistics."""
     from .. import _core
 
-    return _core.run(_core.Scenario.load(scenario_file), run, out_dir, **traces)
+    return _core.run(load(scenario_file, originals or {}), run, out_dir, **traces)
+
+
+def load(path: str, originals: Mapping[str, str]) -> Any:
+    """A stored scenario with the user's own code in place of its copies. @param originals by their stored values"""
+    from .. import _core
+
+    if not originals:
+        return _core.Scenario.load(path)
+    from .._store import mentions
+
+    text = mentions.replace(Path(path).read_text(encoding="utf-8"), lambda own: originals.get(own.value))
+    return _core.Scenario.parse(text, path)
+
+
+def _find_programs(text: str, task: Mapping[str, Any]) -> dict[str, str]:
+    """The originals of a stored scenario's real chaincodes, as `load` takes them."""
+    if not task.get("origins"):
+        return {}
+    from .._store import inputs, mentions
+
+    folder, origins = Path(task["scenario"]).absolute().parents[1], dict(task["origins"])
+    return {own.value: path for own in mentions.find(text) if (path := inputs.original_program(own, folder, origins))}
 
 
 def find(reference: str) -> RunPoint:
@@ -55,6 +77,8 @@ def execute(task: Mapping[str, Any]) -> None:
         most = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
         resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
     text = Path(task["scenario"]).read_text(encoding="utf-8")
+    if programs := _find_programs(text, task):
+        run = partial(run, originals=programs)
     cores = task.get("cores", 0)
     if manifest.run_digest(text, task["run"], parcel["digest"] if parcel else "", cores > 0) != task["digest"]:
         raise RuntimeError(f"{platform.node()}: expected the build of iot-ledger that began the sweep, got another")
@@ -101,6 +125,12 @@ def main() -> int:
     try:
         execute(task)
     except (ValueError, RuntimeError, OSError) as error:
+        said, _, log = str(error).partition("\n")
+        if log and type(error).__name__ == "RunError":  # of a real chaincode
+            from .workers import OWN_ERROR
+
+            print(f"{log}\n\n{said}", file=sys.stderr)
+            return OWN_ERROR
         print(error, file=sys.stderr)
         return 1
     except MemoryError:

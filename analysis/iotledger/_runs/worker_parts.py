@@ -13,24 +13,17 @@ from collections import deque
 from pathlib import Path
 from typing import Any, Mapping
 
-from .. import _core
 from .._base.blame import is_blamed, print_blamed
 from .._parts.script_objects import Objects
-from .._store import mentions
 from .session import Session
+from .worker import load
 from .workers import OWN_ERROR, PRINTED
 
 LAST_LINES = 20  # of what was printed, that are shown before a traceback
 
 
-def _load(path: str, parts: Mapping[str, str]) -> _core.Scenario:
-    """A stored scenario with the user's own modules in place of their copies: they may open data beside them."""
-    text = mentions.replace(Path(path).read_text(encoding="utf-8"), lambda own: parts.get(own.value))
-    return _core.Scenario.parse(text, path)
-
-
 def run_point(scenario_file: str, run: int, out_dir: str, traces: Mapping[str, Any],
-              parcel: Mapping[str, Any]) -> Mapping[str, Any]:
+              parcel: Mapping[str, Any], originals: Mapping[str, str] | None = None) -> Mapping[str, Any]:
     """Does what `worker.run_point` does. An exception of the user's code ends the process.
 
     @param parcel the fields of a `workers.Parcel`
@@ -41,8 +34,9 @@ def run_point(scenario_file: str, run: int, out_dir: str, traces: Mapping[str, A
     printed = Path(out_dir, PRINTED)
     try:
         with open(printed, "w", encoding="utf-8", errors="replace") as file, contextlib.redirect_stdout(file):
-            session = Session(_load(scenario_file, dict(parcel["parts"])), run, Path(out_dir), traces,
-                              Objects(dict.fromkeys(parcel["names"])))
+            # The user's own modules take the place of their copies, too: they may open data beside them.
+            scenario = load(scenario_file, {**dict(parcel["parts"]), **(originals or {})})
+            session = Session(scenario, run, Path(out_dir), traces, Objects(dict.fromkeys(parcel["names"])))
             session.start(base64.b64decode(parcel["pickled"]))
             session.advance()
             statistics = session.finish()

@@ -143,9 +143,9 @@ def run_in_process(task: Task) -> Outcome:
             os.truncate(task.log, 0)
             add_modules(folder, task.parcel.roots if task.parcel else ())
         error = "" if code == 0 else _failure(code, task.log)
-        if code == OWN_ERROR and task.parcel:
+        if code == OWN_ERROR:
             traceback = task.log.read_text(encoding="utf-8", errors="replace").rstrip()
-            error = ", ".join(traceback.splitlines()[-2:])
+            error = ", ".join(filter(None, traceback.splitlines()[-2:]))
         if not task.log.stat().st_size:
             task.log.unlink()
     except OSError as problem:

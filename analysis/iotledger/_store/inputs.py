@@ -6,6 +6,7 @@
 A resolved scenario names files by absolute paths. A stored one names the copies, by relative paths:
 
     inputs/DIGEST/board.yaml    a profile, a file of times, or recorded rates; other contents have another folder
+    inputs/DIGEST/contract/     the sources of a real chaincode, or its executable
     inputs/code/plant.py        the modules of one root, with those that they import; further roots are code2, code3
     inputs/.copies.json         the files that were copied here, with their SHA-256; no others are ever removed
     recording.bin               what `serve` has recorded
@@ -28,8 +29,8 @@ import uuid
 from pathlib import Path, PurePath
 from typing import Iterable, Iterator, Mapping, NamedTuple
 
-from . import manifest, mentions, modules
-from .mentions import CODE, MARK, PROFILE, TEMPLATE, Mention, Place
+from . import manifest, mentions, modules, programs
+from .mentions import CODE, MARK, PROFILE, PROGRAM, TEMPLATE, Mention, Place
 
 FOLDER = "inputs"
 COPIES = f"{FOLDER}/.copies.json"
@@ -65,6 +66,8 @@ def path_in(mention: Mention) -> str:
 
 def files_of(kind: str, path: Path) -> dict[str, Path]:
     """The files that a path stands for, by their names below the last folder without a mark."""
+    if kind == PROGRAM:
+        return programs.files_of(path)
     if kind != TEMPLATE or not MARK.search(str(path)):
         return {path.name: path} if path.is_file() else {}
     base, pattern = _base_of(path), mentions.pattern_of(str(path))
@@ -77,11 +80,25 @@ def _base_of(template: Path) -> Path:
 
 
 def digest_of(kind: str, path: Path) -> str:
-    """SHA-256 of a file, or over those of a pathTemplate; empty if there is none."""
+    """SHA-256 of a file, or over those of a pathTemplate or a chaincode; empty if there is none."""
     digests = {name: manifest.file_digest(file) for name, file in files_of(kind, path).items()}
-    if kind == TEMPLATE and digests:
+    if kind in (TEMPLATE, PROGRAM) and digests:
         return hashlib.sha256(repr(digests).encode()).hexdigest()
     return "".join(digests.values())
+
+
+def original_program(mention: Mention, folder: Path, origins: Mapping[str, str]) -> str | None:
+    """The path of a real chaincode in place of its copy, while the two are the same.
+
+    Only the original has its node_modules, its vendor folder, and the files beside an executable.
+
+    @param folder of the result @param origins as `Inputs.origins` has them
+    """
+    stored = path_in(mention)
+    if mention.kind != PROGRAM or stored not in origins:
+        return None
+    original = Path(os.path.normpath(folder.absolute() / origins[stored]))
+    return str(original) if digest_of(PROGRAM, original)[:12] == PurePath(stored).parts[1] else None
 
 
 class Inputs:
@@ -272,7 +289,9 @@ def _copy(source: Path, target: Path) -> bool:
     """@return whether the target was missing or had other contents"""
     if target.is_file() and manifest.file_digest(target) == manifest.file_digest(source):
         return False
-    os.replace(shutil.copyfile(source, _temporary(target)), target)
+    temporary = shutil.copyfile(source, _temporary(target))
+    temporary.chmod(temporary.stat().st_mode | source.stat().st_mode & 0o111)  # an executable stays one
+    os.replace(temporary, target)
     return True
 
 

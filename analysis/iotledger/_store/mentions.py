@@ -17,10 +17,11 @@ from .._base.described import CODE_KEYS, FILE_KEYS, PROFILE_KEYS
 
 Place = tuple[str | int, ...]  # keys and positions in lists, from the top of a scenario
 
-PROFILE, FILE, CODE, TEMPLATE = "profile", "file", "code", "template"
+PROFILE, FILE, CODE, TEMPLATE, PROGRAM = "profile", "file", "code", "template", "program"
 KINDS = {**dict.fromkeys(PROFILE_KEYS, PROFILE), **dict.fromkeys(FILE_KEYS, FILE), **dict.fromkeys(CODE_KEYS, CODE)}
 # The options of rate controllers are no keys of the schema, and controllers may stand within each other.
 CONTROLLER = re.compile(r"workload\.rounds\.rateControl(\.opts\.rateControllers?)*")
+PLUG_IN = re.compile(r"[^/]*|.+:[A-Za-z_][\w.-]*|.*\.py:[^/]*")  # a chaincode that is not the path of a real one
 MARK = re.compile("<[CR]>", re.IGNORECASE)  # in a pathTemplate: the number of a worker or a round
 LINE = re.compile("[^\n\r\x85\u2028\u2029]*(?:\r\n|.|$)", re.DOTALL)  # ends as in YAML 1.1
 UNPRINTABLE = re.compile("[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]")  # what YAML wants escaped, and JSON does not
@@ -76,6 +77,7 @@ def _walk(node: yaml.Node, place: Place, keys: tuple[str, ...], recorded: dict[P
     """@param recorded templates that rounds so far have written, by the value of a sweep that they are in"""
     if isinstance(node, yaml.ScalarNode):
         if kind := _kind_of(keys):
+            kind = PROGRAM if keys[-1] == "chaincode" and not PLUG_IN.fullmatch(node.value) else kind
             yield Mention(place, ".".join(keys), kind, node.value, node)
     elif isinstance(node, yaml.SequenceNode):
         for number, item in enumerate(node.value):

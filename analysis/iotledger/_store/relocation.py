@@ -18,7 +18,7 @@ import yaml
 
 from . import inputs, manifest, mentions, modules
 from .inputs import RECORDING, RECORDING_KEY, Input
-from .mentions import CODE, PROFILE, Mention, Place
+from .mentions import CODE, PROFILE, PROGRAM, Mention, Place
 
 Files = Mapping[Place, Input]  # of today's scenario
 
@@ -94,6 +94,9 @@ def _with_kept_files(path: Path) -> str | None:
 
 def _kept_file(mention: Mention, folder: Path, runs: Sequence[Path]) -> str | None:
     path = Path(inputs.path_in(mention))
+    if mention.kind == PROGRAM:
+        found = (inputs.original_program(mention, folder, manifest.load(run.parent).get("origins", {})) for run in runs)
+        return next(filter(None, found), None)
     if not path.is_absolute():
         return _original_code(mention, folder, runs) if mention.kind == CODE else None
     if mention.key == RECORDING_KEY and path.name == RECORDING and (folder / RECORDING).is_file():

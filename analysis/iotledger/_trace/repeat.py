@@ -17,7 +17,7 @@ from .._base.traces import Traces
 from .._results.result import Result
 from .._runs.scenario import Scenario, ScenarioLike
 from .._runs.session import Session
-from .._store import manifest
+from .._store import inputs, manifest, mentions
 from .._subjects.tables import Tables
 from .rows import Row
 from .spans import Step
@@ -58,7 +58,10 @@ def run_of(result: Result, row: Row, script: ScenarioLike | None) -> tuple[Path,
     elif given:
         stored = given.at_point({})
     else:  # `il.run` keeps it in the manifest
-        stored = Scenario.parse(yaml_text(result.manifest["scenario"]), str(folder / manifest.NAME))
+        origins = result.manifest.get("origins", {})
+        text = mentions.replace(yaml_text(result.manifest["scenario"]),
+                                lambda own: inputs.original_program(own, folder, origins))
+        stored = Scenario.parse(text, str(folder / manifest.NAME))
     return folder, Scenario(stored.core, given.objects if given else None)
 
 

@@ -152,6 +152,8 @@ def _key(name: str, own: keys.Definition) -> Topic:
     values = own["x-expected"]
     if "x-plug-in" in own and "MODULE" not in values:
         values += f", or MODULE:NAME of your own {own['x-plug-in']}"
+    if own.get("x-plug-in") == "chaincode":
+        values += ", or the path or address of a real one"
     default = yaml_text(own["default"]) if "default" in own else ""
     if "Default" in own["description"]:
         default = default and f"{default}, unless the text above says otherwise"

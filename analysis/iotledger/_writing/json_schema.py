@@ -32,6 +32,7 @@ FORMS: dict[str, Schema] = {
     "rate": {"type": "string", "pattern": f"^{DECIMAL}[kMG]?bps$"},
     "queue": {"type": "string", "pattern": f"^{DECIMAL}(p|[kKMG]?B)$"},
 }
+PROGRAM: Schema = {"type": "string", "minLength": 1}  # a real chaincode's folder may have any name
 PLUG_IN: Schema = {"type": "string", "pattern": "^.+:[A-Za-z_][A-Za-z0-9_.-]*$"}
 
 
@@ -67,7 +68,8 @@ def _any_of(forms: list[Schema]) -> Schema:
 def _scalar(form: str, row: Row) -> Schema:
     if row["choices"] or row["own"]:
         values = list(dict.fromkeys(own for text in row["choices"] for own in (yaml.safe_load(text), text)))
-        return _any_of([{"enum": values}] * bool(values) + [PLUG_IN] * bool(row["own"]))
+        return _any_of([{"enum": values}] * bool(values)
+                       + [PROGRAM if row["own"] == "chaincode" else PLUG_IN] * bool(row["own"]))
     schema = dict(FORMS[form])
     if form in ("count", "number"):
         schema |= {name: json.loads(text) for name, text in zip(("minimum", "maximum"), bounds_of(row)) if text}

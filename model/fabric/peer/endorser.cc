@@ -214,6 +214,10 @@ Endorser::Simulate(const JobPtr& job)
     const auto work = chaincode.invoke + chaincode.stateRoundTrip * counts.GetRoundTrips() +
                       chaincode.rangeResult * counts.rangeResults +
                       CostOfBytes(chaincode.byte, counts.bytesIn + counts.bytesOut);
+    if (!call.arguments.empty())
+    {
+        m_runtime.traces.chaincodeExecuted(call.chaincode, call.arguments.front(), work);
+    }
     job->chaincodeSide = NanoSeconds(work.GetNanoSeconds() / job->exchangesLeft);
     const auto own = costs.simulate + costs.stateRoundTrip * counts.GetRoundTrips();
     job->peerSide = NanoSeconds(own.GetNanoSeconds() / job->exchangesLeft);

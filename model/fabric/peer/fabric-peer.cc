@@ -216,6 +216,10 @@ FabricPeer::GetTypeId()
                             "A proposal has been endorsed.",
                             MakeTraceSourceAccessor(&FabricPeer::endorsed),
                             "ns3::iotledger::FabricPeerTraces::EndorsedCallback")
+            .AddTraceSource("ChaincodeExecuted",
+                            "A chaincode has executed a proposal.",
+                            MakeTraceSourceAccessor(&FabricPeer::chaincodeExecuted),
+                            "ns3::iotledger::FabricPeerTraces::ChaincodeExecutedCallback")
             .AddTraceSource("ProposalRefused",
                             "A proposal was not simulated.",
                             MakeTraceSourceAccessor(&FabricPeer::proposalRefused),

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import random
+from pathlib import Path
 from typing import Any
 
 from . import values
@@ -21,6 +22,7 @@ OPERATIONS = {
                              "deregisterDevice"),
     "key-value": ("Noop", "Put", "PutT", "Put2", "CreateAsset", "Get", "GetPut", "Range", "Del"),
 }
+REAL_CHAINCODE = Path(__file__).resolve().parents[1] / "fake_chaincode.py"  # it has a function of every name
 MOST_TRANSACTIONS = 60  # of a round
 RECORDING = "first-<C>"  # of a round that is replayed, for each worker
 
@@ -52,6 +54,11 @@ class LedgerDraw(Draw):
             self._add_chaincode(base)
         if chaincode == "key-value":
             self._add_key_policies(base)
+        if "workload.operations" not in base and self.chance(0.15):
+            base["fabric.chaincode"] = str(REAL_CHAINCODE)
+            base["fabric.chaincodeProcess"] = source.choice(("per-peer", "per-organization", "shared"))
+            base["workload.operations"] = {
+                name: {"function": name, "arguments": ["key${number}"]} for name in self.known}
         super().__init__(source, base)
         self.peers = [f"peer{peer}.{organization['name'].lower()}"
                       for organization in self.organizations

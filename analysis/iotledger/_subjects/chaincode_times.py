@@ -1,0 +1,66 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The real CPU time of a real chaincode's functions, compared with the simulated one.
+
+It is a fact of the machine, and differs from run to run. So it stands in each run's logs, and in no table or summary.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import json
+from collections import defaultdict
+from pathlib import Path
+from typing import Any, Iterator
+
+from .._base.text import human, print_table, shortened
+from .._figures.report_page import Section, Table
+
+FILE = "logs/functions.json"  # of a run
+TITLE = "Chaincode: CPU time per call"
+TIMES = {"simulatedCpuSeconds": "simulated", "cpuSeconds": "real, mean", "medianCpuSeconds": "real, median"}
+WALL = {"wallSeconds": "real, elapsed"}  # shown if a process is not ours, so that its CPU time is unknown
+MOST_PRINTED = 10  # rows
+
+
+def table_of(folder: Path) -> Table | None:
+    """A row for each function in the results of a run or a sweep, the most called first; none without any."""
+    runs: defaultdict[tuple[str, str], list[dict[str, Any]]] = defaultdict(list)
+    for path in (folder / FILE, *sorted(folder.glob(f"[0-9]*/run*/{FILE}"))):
+        with contextlib.suppress(OSError, ValueError):  # people delete logs
+            for row in json.loads(path.read_bytes()):
+                runs[row["chaincode"], row["function"]].append(row)
+    if not runs:
+        return None
+    times = TIMES | (WALL if any(row["cpuSeconds"] is None for rows in runs.values() for row in rows) else {})
+    calls = {names: sum(row["calls"] for row in rows) for names, rows in runs.items()}
+    cells = [[*map(_plain, names), f"{calls[names]:,}", *(_mean(runs[names], time) for time in times)]
+             for names in sorted(runs, key=lambda names: -calls[names])]
+    return Table(["chaincode", "function", "calls", *times.values()], cells, text_columns=2)
+
+
+def _plain(name: str) -> str:
+    return shortened("".join(letter if letter.isprintable() else " " for letter in name), 60)
+
+
+def _mean(rows: list[dict[str, Any]], time: str) -> str:
+    known = [row for row in rows if row[time] is not None]
+    calls = sum(row["calls"] for row in known)
+    return human(sum(row[time] * row["calls"] for row in known) / calls, "s") if calls else ""
+
+
+def print_times(folder: Path) -> None:
+    """Prints the table, if there is one."""
+    if table := table_of(folder):
+        more = f" ({MOST_PRINTED} of {len(table.rows)} functions)" * (len(table.rows) > MOST_PRINTED)
+        print()
+        print_table(TITLE + more, table.head, table.rows[:MOST_PRINTED], table.head[:table.text_columns])
+
+
+def show(folder: Path) -> Iterator[Section]:
+    """Its section of the report, if there is one."""
+    if table := table_of(folder):
+        yield Section(TITLE, "The simulated time comes from the cost profile, whatever the code computes. The real "
+                      "time was measured on the machine that ran the simulation, and does not affect the results. "
+                      "The median of several runs is the mean of their medians.", tables=[table])

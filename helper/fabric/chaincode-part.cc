@@ -1,0 +1,422 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "chaincode-part.h"
+
+#include "ns3/chaincode-builder.h"
+#include "ns3/chaincode-process.h"
+#include "ns3/chaincode-source.h"
+#include "ns3/chaincode-spec.h"
+#include "ns3/crashable.h"
+#include "ns3/fabric-release.h"
+#include "ns3/loopback-socket.h"
+#include "ns3/run-interruption.h"
+#include "ns3/scenario-point.h"
+#include "ns3/simulation.h"
+#include "ns3/simulator.h"
+#include "ns3/trace-handlers.h"
+
+#include <algorithm>
+#include <deque>
+#include <fstream>
+#include <nlohmann/json.hpp>
+#include <numeric>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+namespace
+{
+
+constexpr const char* PROCESS_KEY = "fabric.chaincodeProcess";
+constexpr const char* TIMEOUT_KEY = "fabric.chaincodeTimeout";
+
+/// Of a run. Each takes some 80 MB if it runs on Node.js.
+constexpr std::size_t MOST_CHAINCODE_PROCESSES = 100;
+
+/// @return the name of what has a process to itself: the peer, its organization, or all peers
+std::string
+NameProcessOwner(const ScenarioPoint& scenario,
+                 const ChaincodeSource& source,
+                 const OrganizationSpec& organization,
+                 uint32_t peer)
+{
+    const auto sharing = scenario.FindText(PROCESS_KEY);
+    if (sharing == "shared" || source.kind == ChaincodeSource::Kind::ADDRESS)
+    {
+        return "all";
+    }
+    return sharing == "per-organization" ? organization.name : organization.GetNodeName(peer);
+}
+
+bool
+IsJar(const std::string& path)
+{
+    return std::filesystem::path(path).extension() == ".jar";
+}
+
+/// @throws std::invalid_argument that says what is wrong with it
+void
+CheckProgram(const ChaincodeSource& source)
+{
+    std::error_code ignored;
+    if (source.kind == ChaincodeSource::Kind::FOLDER)
+    {
+        static_cast<void>(ChaincodeFolder(source.text));
+    }
+    else if (source.kind == ChaincodeSource::Kind::ADDRESS)
+    {
+        if (!LoopbackSocket::IsAddress(source.text))
+        {
+            throw std::invalid_argument("the host must be localhost, 127.N.N.N or [::1], and the "
+                                        "port from 1 to 65535");
+        }
+    }
+    else if (!std::filesystem::is_regular_file(source.text, ignored))
+    {
+        throw std::invalid_argument("there is no such file or folder");
+    }
+    else if (access(source.text.c_str(), IsJar(source.text) ? R_OK : R_OK | X_OK) != 0)
+    {
+        throw std::invalid_argument("the file is not executable; name the folder of a source file");
+    }
+}
+
+/// A peer's crash kills its chaincode, whose global variables start afresh at the next call.
+struct CrashingChaincode : Crashable
+{
+    explicit CrashingChaincode(ChaincodeProcess& own)
+        : process(own)
+    {
+    }
+
+    void Crash() override
+    {
+        process.Stop();
+    }
+
+    void Restart() override
+    {
+    }
+
+    ChaincodeProcess& process;
+};
+
+class ChaincodePart : public SimulationPart
+{
+  public:
+    ChaincodePart(SharedNetwork& network, FabricNetwork::Settings& settings)
+        : m_network(network)
+    {
+        const auto specs = ReadChaincodes(network.scenario);
+        for (std::size_t i = 0; i < specs.size(); ++i)
+        {
+            if (const ChaincodeSource source(specs[i].source); source.IsProgram())
+            {
+                settings.deployments.at(i).make =
+                    [byPeer = MakeProcesses(specs[i], source, settings.organizations)](
+                        const std::string& peer) { return byPeer.at(peer); };
+            }
+        }
+    }
+
+    void Start(std::function<void()> /* ended */) override
+    {
+        const auto sink = MakeSink(&ChaincodePart::HandleExecuted, this);
+        for (const auto& own : m_network.nodes)
+        {
+            for (uint32_t i = 0; i < own.node->GetNApplications(); ++i)
+            {
+                own.node->GetApplication(i)->TraceConnectWithoutContext("ChaincodeExecuted", sink);
+            }
+        }
+        for (const auto& [name, process] : m_processes)
+        {
+            if (m_network.scenario.Has("serve") && m_failure.empty()) // the start would be a lag
+            {
+                process->Start();
+            }
+        }
+        ThrowFailure();
+    }
+
+    void Halt() override
+    {
+        Dispose();
+        ThrowFailure(); // before another part complains of what it has caused
+    }
+
+    void Write(const std::string& folder) const override
+    {
+        const auto logs = std::filesystem::path(folder) / "logs";
+        std::filesystem::create_directories(logs);
+        for (const auto& [name, process] : m_processes)
+        {
+            if (const auto* log = process->GetLog(); log && !log->IsEmpty())
+            {
+                log->Write(logs / (name + ".log"));
+            }
+        }
+        const auto path = logs / "functions.json";
+        const auto lossy = nlohmann::json::error_handler_t::replace;
+        if (!(std::ofstream(path) << DescribeFunctions().dump(2, ' ', false, lossy) << std::endl))
+        {
+            throw std::runtime_error("cannot write " + path.string());
+        }
+    }
+
+    void Describe(RunStatistics& statistics) const override
+    {
+        statistics.warnings.insert(statistics.warnings.end(), m_warnings.begin(), m_warnings.end());
+    }
+
+    void Dispose() override
+    {
+        for (const auto& [name, process] : m_processes)
+        {
+            process->Stop();
+        }
+    }
+
+  private:
+    using Processes = std::map<std::string, std::shared_ptr<ChaincodeProcess>>;
+
+    /// Sums over the calls of a function.
+    struct Function
+    {
+        uint64_t calls{0};
+        double wallSeconds{0};          //!< [s]
+        std::vector<double> cpuSeconds; //!< [s] of each call, as far as it is known
+        uint64_t proposals{0};          //!< calls that did not come from another chaincode
+        Time simulated;                 //!< of these
+    };
+
+    static void Watch()
+    {
+        if (RunInterruption::HasHappened())
+        {
+            throw ProgramError("was interrupted");
+        }
+    }
+
+    /// @return the process of each peer, by the peer's name
+    Processes MakeProcesses(const ChaincodeSpec& spec,
+                            const ChaincodeSource& source,
+                            const std::vector<OrganizationSpec>& organizations)
+    {
+        const auto& scenario = m_network.scenario;
+        ChaincodeProcess::Settings settings;
+        settings.name = spec.name;
+        settings.command = MakeCommand(spec, source);
+        settings.address = source.text;
+        settings.writeBatch = FabricRelease::Get(scenario.GetText("fabric.version")).writeBatch;
+        if (scenario.Find(TIMEOUT_KEY))
+        {
+            settings.timeout = scenario.GetTime(TIMEOUT_KEY).GetSeconds();
+        }
+        Processes byPeer;
+        for (const auto& organization : organizations)
+        {
+            for (uint32_t number = 1; number <= organization.peers; ++number)
+            {
+                const auto peer = organization.GetNodeName(number);
+                const auto owner = NameProcessOwner(scenario, source, organization, number);
+                auto& process = m_processes[spec.name + "." + owner];
+                if (!process)
+                {
+                    settings.mspId = organization.GetMspId();
+                    settings.title = "chaincode " + spec.name +
+                                     (settings.command.arguments.empty() ? " at " + source.text
+                                      : owner == "all"                   ? ""
+                                                                         : " of " + owner);
+                    process = std::make_shared<ChaincodeProcess>(settings, Listen(spec.name));
+                }
+                if (owner == peer)
+                {
+                    m_network.faults.AddProgram(peer, m_crashing.emplace_back(*process));
+                }
+                byPeer[peer] = process;
+            }
+        }
+        return byPeer;
+    }
+
+    /// Builds the chaincode, if it is a folder. @throws RunError
+    ProgramCommand MakeCommand(const ChaincodeSpec& spec, const ChaincodeSource& source)
+    {
+        ProgramCommand command;
+        const auto title = "chaincode " + spec.name + ": ";
+        try
+        {
+            if (source.kind == ChaincodeSource::Kind::FOLDER)
+            {
+                const auto warn = [&](const std::string& text) { m_warnings.insert(title + text); };
+                command = ChaincodeBuilder(ChaincodeFolder(source.text), Watch, warn).Build();
+            }
+            else if (source.kind == ChaincodeSource::Kind::EXECUTABLE)
+            {
+                command.arguments = {source.text};
+                command.folder = std::filesystem::path(source.text).parent_path();
+                if (IsJar(source.text))
+                {
+                    command.arguments.insert(command.arguments.begin(), {"java", "-jar"});
+                }
+            }
+        }
+        catch (const ProgramError& error)
+        {
+            throw RunError(title + "it " + error.what());
+        }
+        for (const auto& parameter : spec.parameters.entries)
+        {
+            command.environment[parameter.key] = parameter.value.text;
+        }
+        return command;
+    }
+
+    ChaincodeProcess::Callbacks Listen(const std::string& chaincode)
+    {
+        return {Watch,
+                [this, chaincode](const ChaincodeProcess::Usage& usage) {
+                    auto& function = m_functions[{chaincode, usage.function}];
+                    ++function.calls;
+                    function.wallSeconds += usage.wallSeconds;
+                    if (usage.cpuSeconds)
+                    {
+                        function.cpuSeconds.push_back(*usage.cpuSeconds);
+                    }
+                },
+                [this](const std::string& text) { m_warnings.insert(text); },
+                [this](const std::string& text) {
+                    m_failure = m_failure.empty() ? text : m_failure;
+                    Simulator::Stop();
+                }};
+    }
+
+    void HandleExecuted(const std::string& chaincode, const std::string& name, Time cost)
+    {
+        auto& function = m_functions[{chaincode, name}];
+        ++function.proposals;
+        function.simulated += cost;
+    }
+
+    void ThrowFailure() const
+    {
+        if (!m_failure.empty())
+        {
+            throw RunError(m_failure);
+        }
+    }
+
+    /// @return for each function, times of a call [s]
+    nlohmann::ordered_json DescribeFunctions() const
+    {
+        auto rows = nlohmann::ordered_json::array();
+        const auto mean = [](double sum, uint64_t count) {
+            return count > 0 ? nlohmann::ordered_json(sum / static_cast<double>(count)) : nullptr;
+        };
+        for (const auto& [names, function] : m_functions)
+        {
+            if (function.calls == 0) // of a chaincode that is not real
+            {
+                continue;
+            }
+            auto cpu = function.cpuSeconds;
+            std::sort(cpu.begin(), cpu.end());
+            rows.push_back(
+                {{"chaincode", names.first},
+                 {"function", names.second},
+                 {"calls", function.calls},
+                 {"simulatedCpuSeconds", mean(function.simulated.GetSeconds(), function.proposals)},
+                 {"cpuSeconds", mean(std::accumulate(cpu.begin(), cpu.end(), 0.0), cpu.size())},
+                 {"medianCpuSeconds", cpu.empty() ? mean(0, 0) : mean(cpu[cpu.size() / 2], 1)},
+                 {"wallSeconds", mean(function.wallSeconds, function.calls)}});
+        }
+        return rows;
+    }
+
+    SharedNetwork& m_network;
+    Processes m_processes; //!< by CHAINCODE.OWNER
+    std::deque<CrashingChaincode> m_crashing;
+    std::map<std::pair<std::string, std::string>, Function> m_functions; //!< by chaincode and name
+    std::set<std::string> m_warnings;
+    std::string m_failure; //!< the first
+};
+
+} // namespace
+
+void
+AddChaincodePart(Simulation& simulation, FabricNetwork::Settings& settings)
+{
+    const auto specs = ReadChaincodes(simulation.GetNetwork().scenario);
+    if (std::any_of(specs.begin(), specs.end(), [](const auto& spec) {
+            return ChaincodeSource(spec.source).IsProgram();
+        }))
+    {
+        simulation.Add<ChaincodePart>(settings);
+    }
+}
+
+void
+CheckChaincodePrograms(const ScenarioPoint& scenario)
+{
+    std::set<std::pair<std::string, std::string>> processes; // chaincode and owner
+    for (const auto& spec : ReadChaincodes(scenario))
+    {
+        const ChaincodeSource source(spec.source);
+        if (!source.IsProgram())
+        {
+            continue;
+        }
+        const auto key = spec.GetKey("chaincode");
+        try
+        {
+            CheckProgram(source);
+        }
+        catch (const std::invalid_argument& error)
+        {
+            const auto* written = scenario.FindWritten(key);
+            throw ScenarioError(scenario.GetLocation(key),
+                                key,
+                                "a chaincode's folder, an executable, or an address on loopback",
+                                written ? written->text : source.text,
+                                error.what());
+        }
+        for (const auto& [name, location, value] : spec.parameters.entries)
+        {
+            if (!value.IsScalar() || name.find('=') != std::string::npos ||
+                source.kind == ChaincodeSource::Kind::ADDRESS)
+            {
+                throw ScenarioError(location,
+                                    spec.GetKey("chaincodeParameters"),
+                                    "environment variables with a single value each, for a "
+                                    "chaincode that the run starts",
+                                    name);
+            }
+        }
+        for (const auto& organization : scenario.Get<LedgerSettings>().organizations)
+        {
+            for (uint32_t peer = 1; peer <= organization.peers; ++peer)
+            {
+                processes.emplace(spec.name,
+                                  NameProcessOwner(scenario, source, organization, peer));
+            }
+        }
+        if (processes.size() > MOST_CHAINCODE_PROCESSES)
+        {
+            throw ScenarioError(scenario.GetLocation(key),
+                                key,
+                                "at most 100 chaincode processes",
+                                std::to_string(processes.size()),
+                                "peers can share them: set fabric.chaincodeProcess");
+        }
+    }
+}
+
+} // namespace iotledger
+} // namespace ns3

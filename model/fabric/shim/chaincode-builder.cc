@@ -1,0 +1,329 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "chaincode-builder.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <fcntl.h>
+#include <fstream>
+#include <nlohmann/json.hpp>
+#include <sys/file.h>
+#include <thread>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+namespace fs = std::filesystem;
+
+namespace
+{
+
+constexpr double BUILD_LIMIT = 900; //!< [s] three times a peer's chaincode.installTimeout
+
+// fabric-contract-api 2.5.8 accepts this release of class-transformer, but calls two functions that
+// it lacks. Then every function of a contract that returns an object fails.
+constexpr const char* TRANSFORMER = "class-transformer";
+constexpr const char* BROKEN_TRANSFORMER = "0.4.1";
+constexpr const char* WORKING_TRANSFORMER = "0.4.0";
+
+std::string
+GetVariable(const char* name)
+{
+    const char* value = std::getenv(name);
+    return value != nullptr ? value : "";
+}
+
+fs::path
+FindChaincodeCache()
+{
+    const auto own = GetVariable("IOT_LEDGER_CACHE");
+    const auto all = GetVariable("XDG_CACHE_HOME");
+    const auto home = GetVariable("HOME");
+    if (own.empty() && all.empty() && home.empty())
+    {
+        throw ProgramError("needs a folder to be built in: set IOT_LEDGER_CACHE or HOME");
+    }
+    const auto above = all.empty() ? fs::path(home) / ".cache" : fs::path(all);
+    return fs::absolute(own.empty() ? above / "iot-ledger" : fs::path(own)) / "chaincode";
+}
+
+/// @return the text at a JSON pointer; empty if there is none
+std::string
+FindJsonText(const nlohmann::ordered_json& json, const std::string& pointer)
+{
+    const nlohmann::ordered_json::json_pointer place(pointer);
+    return json.contains(place) && json[place].is_string() ? json[place].get<std::string>() : "";
+}
+
+bool
+HasBrokenTransformer(const fs::path& modules)
+{
+    for (const auto& folder : {modules / "fabric-contract-api/node_modules", modules})
+    {
+        if (std::ifstream file{folder / TRANSFORMER / "package.json"})
+        {
+            const auto json = nlohmann::ordered_json::parse(file, nullptr, false);
+            return FindJsonText(json, "/version") == BROKEN_TRANSFORMER &&
+                   fs::exists(modules / "fabric-contract-api");
+        }
+    }
+    return false;
+}
+
+} // namespace
+
+/// What a package.json says.
+class ChaincodeBuilder::Package
+{
+  public:
+    explicit Package(const ChaincodeFolder& folder)
+        : json(nlohmann::ordered_json::parse(folder.Read("package.json"))),
+          isLocked(folder.Has("package-lock.json") || folder.Has("npm-shrinkwrap.json"))
+    {
+        const auto main = FindJsonText(json, "/main");
+        const bool lacksMain = !folder.Has(main) && !folder.Has(main + ".js");
+        needsBuild = !GetScript("build").empty() && (folder.Has("tsconfig.json") || lacksMain);
+    }
+
+    std::string GetScript(const std::string& name) const
+    {
+        return FindJsonText(json, "/scripts/" + name);
+    }
+
+    /// @return the packages that it needs to be built and to run, with their versions
+    std::map<std::string, std::string> GetNeeds() const
+    {
+        std::map<std::string, std::string> needs;
+        for (const std::string kind : {"dependencies", "devDependencies"})
+        {
+            if (json.contains(kind) && (needsBuild || kind == "dependencies"))
+            {
+                for (const auto& entry : json[kind].items())
+                {
+                    needs[entry.key()] = FindJsonText(entry.value(), "");
+                }
+            }
+        }
+        return needs;
+    }
+
+    /// @return whether what npm installs depends on more files than package.json and its lock
+    bool InstallsFromSources() const
+    {
+        const auto needs = GetNeeds();
+        const auto isLocal = [](const auto& need) {
+            return need.second.rfind("file:", 0) == 0 || need.second.rfind('.', 0) == 0;
+        };
+        const auto scripts = GetScript("preinstall") + GetScript("install") +
+                             GetScript("postinstall") + GetScript("prepare");
+        return !scripts.empty() || json.contains("workspaces") ||
+               std::any_of(needs.begin(), needs.end(), isLocal);
+    }
+
+    /// @return whether npm would choose a release of class-transformer by itself
+    bool LeavesTransformerOpen() const
+    {
+        return !isLocked && json.dump().find(TRANSFORMER) == std::string::npos &&
+               GetNeeds().count("fabric-contract-api") > 0;
+    }
+
+    nlohmann::ordered_json json;
+    bool isLocked;
+    bool needsBuild;
+};
+
+ChaincodeBuilder::ChaincodeBuilder(ChaincodeFolder folder,
+                                   std::function<void()> watch,
+                                   std::function<void(const std::string& text)> warned)
+    : m_folder(std::move(folder)),
+      m_watch(std::move(watch)),
+      m_warned(std::move(warned))
+{
+}
+
+ProgramCommand
+ChaincodeBuilder::Build() const
+{
+    try
+    {
+        return m_folder.IsGo() ? BuildGo() : BuildNode();
+    }
+    catch (const fs::filesystem_error& error)
+    {
+        throw ProgramError("cannot be built: " + error.path1().string() + ": " +
+                           error.code().message() + " (IOT_LEDGER_CACHE says where it is built)");
+    }
+    catch (const nlohmann::json::exception& error)
+    {
+        throw ProgramError(std::string("has a package.json of another form: ") + error.what());
+    }
+}
+
+/// Go is asked every time, as it knows better whether vendor/ or a replaced module has changed.
+ProgramCommand
+ChaincodeBuilder::BuildGo() const
+{
+    const auto entry =
+        FindChaincodeCache() / ("go-" + m_folder.GetFingerprint(m_folder.GetFiles(), ""));
+    const auto lock = Lock(entry);
+    fs::create_directories(entry);
+    const auto program = (entry / "chaincode").string();
+    const auto* mode = m_folder.Has("vendor") ? "-mod=vendor" : "-mod=readonly";
+    Run({{"go", "build", mode, "-buildvcs=false", "-o", program, "."}, m_folder.GetPath()});
+    return {{program}, entry};
+}
+
+ProgramCommand
+ChaincodeBuilder::BuildNode() const
+{
+    const Package package(m_folder);
+    auto modules = FindModules(package);
+    const bool installs = modules.empty() && !package.GetNeeds().empty();
+    if (installs && !package.InstallsFromSources())
+    {
+        const auto name = m_folder.GetFingerprint(
+            {"package.json", "package-lock.json", "npm-shrinkwrap.json", ".npmrc"},
+            package.needsBuild ? "with devDependencies" : "");
+        modules = Provide("npm-" + name, [&](const Path& entry) {
+            m_folder.CopyTo(entry);
+            Install(package, entry);
+        });
+        modules /= "node_modules";
+    }
+    const auto name = m_folder.GetFingerprint(m_folder.GetFiles(), modules);
+    const auto folder = Provide("node-" + name, [&](const Path& entry) {
+        m_folder.CopyTo(entry);
+        if (!modules.empty())
+        {
+            fs::create_directory_symlink(modules, entry / "node_modules");
+        }
+        else if (installs)
+        {
+            Install(package, entry);
+        }
+        if (package.needsBuild)
+        {
+            Run({{"npm", "run", "build"}, entry});
+        }
+    });
+    const bool isBroken = HasBrokenTransformer(folder / "node_modules");
+    if (isBroken || (installs && package.LeavesTransformerOpen()))
+    {
+        m_warned(std::string(isBroken ? "it has" : "a real peer may install") +
+                 " class-transformer 0.4.1, with which functions cannot return objects; add "
+                 "\"class-transformer\": \"0.4.0\" to its dependencies");
+    }
+
+    // As `npm start` does, but without the time and the memory of npm itself.
+    auto script = package.GetScript("start");
+    if (script.empty() || script.find("fabric-chaincode-node server") != std::string::npos)
+    {
+        // The same contract can dial its peer, whatever port and keys the script gives a service.
+        const bool hasServer = script.empty() && m_folder.Has("server.js");
+        script = hasServer ? "node server.js" : "fabric-chaincode-node start";
+    }
+    if (const auto before = package.GetScript("prestart"); !before.empty())
+    {
+        script = "(" + before + ") && " + script;
+    }
+    return {{"/bin/sh", "-c", script + " \"$@\"", "sh"},
+            folder,
+            {{"PATH", (folder / "node_modules/.bin").string() + ":" + GetVariable("PATH")}}};
+}
+
+/// @return a node_modules that Node.js would find and that has all that is needed; empty if none
+fs::path
+ChaincodeBuilder::FindModules(const Package& package) const
+{
+    const auto needs = package.GetNeeds();
+    for (auto folder = m_folder.GetPath(); folder.has_relative_path();
+         folder = folder.parent_path())
+    {
+        auto modules = folder / "node_modules";
+        std::error_code ignored;
+        if (fs::is_directory(modules, ignored) &&
+            std::all_of(needs.begin(), needs.end(), [&](const auto& need) {
+                return fs::exists(modules / need.first, ignored);
+            }))
+        {
+            return modules;
+        }
+    }
+    return {};
+}
+
+void
+ChaincodeBuilder::Install(const Package& package, const Path& folder) const
+{
+    if (package.LeavesTransformerOpen())
+    {
+        auto json = package.json;
+        json["overrides"][std::string(TRANSFORMER) + "@^0.4.0"] = WORKING_TRANSFORMER;
+        std::ofstream(folder / "package.json") << json.dump(2);
+    }
+    Run({{"npm",
+          package.isLocked ? "ci" : "install",
+          package.needsBuild ? "--include=dev" : "--omit=dev",
+          "--no-audit",
+          "--no-fund"},
+         folder});
+}
+
+fs::path
+ChaincodeBuilder::Provide(const std::string& name,
+                          const std::function<void(const Path&)>& make) const
+{
+    auto entry = FindChaincodeCache() / name;
+    const auto mark = entry / ".iot-ledger-complete";
+    const auto lock = Lock(entry);
+    if (!fs::exists(mark))
+    {
+        fs::remove_all(entry); // of a build that has failed or was interrupted
+        fs::create_directories(entry);
+        make(entry);
+        std::ofstream{mark};
+    }
+    return entry;
+}
+
+FileDescriptor
+ChaincodeBuilder::Lock(const Path& entry) const
+{
+    fs::create_directories(entry.parent_path());
+    const auto path = entry.string() + ".lock";
+    FileDescriptor file(open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0666), "the lock " + path);
+    while (flock(file.Get(), LOCK_EX | LOCK_NB) != 0 && (errno == EWOULDBLOCK || errno == EINTR))
+    {
+        std::this_thread::sleep_for(RealWait::STEP);
+        m_watch();
+    }
+    return file;
+}
+
+void
+ChaincodeBuilder::Run(const ProgramCommand& command) const
+{
+    const auto failure = "cannot be built: `" + command.arguments[0] + " " + command.arguments[1] +
+                         (command.arguments[1] == "run" ? " build" : "") + "` has ";
+    const ProgramLog log;
+    ChildProcess tool(command, log);
+    const RealWait wait(BUILD_LIMIT, failure + "not ended within 15 minutes", m_watch);
+    while (tool.GetEnd().empty())
+    {
+        std::this_thread::sleep_for(RealWait::STEP);
+        wait.Check();
+    }
+    if (!tool.HasSucceeded())
+    {
+        throw ProgramError(failure + "ended with " + tool.GetEnd() + "\n" + log.GetTail());
+    }
+}
+
+} // namespace iotledger
+} // namespace ns3

@@ -1,0 +1,133 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "chaincode-folder.h"
+
+#include "ns3/block-hash.h"
+
+#include <algorithm>
+#include <fstream>
+#include <nlohmann/json.hpp>
+#include <sstream>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+namespace fs = std::filesystem;
+
+ChaincodeFolder::ChaincodeFolder(fs::path path)
+    : m_path(std::move(path))
+{
+    if (!Has("package.json") && !Has("go.mod"))
+    {
+        throw std::invalid_argument(Has("build.gradle") || Has("build.gradle.kts") || Has("pom.xml")
+                                        ? "build a Java chaincode yourself, and name its .jar file"
+                                        : "the folder has neither package.json nor go.mod");
+    }
+    if (!IsGo() && !nlohmann::json::parse(Read("package.json"), nullptr, false).is_object())
+    {
+        throw std::invalid_argument("its package.json is not a JSON object in UTF-8");
+    }
+    try
+    {
+        uintmax_t bytes = 0;
+        AddFiles({}, bytes);
+    }
+    catch (const fs::filesystem_error& error)
+    {
+        throw std::invalid_argument(error.path1().string() + ": " + error.code().message());
+    }
+    std::sort(m_files.begin(), m_files.end());
+}
+
+void
+ChaincodeFolder::AddFiles(const fs::path& below, uintmax_t& bytes)
+{
+    for (const auto& entry : fs::directory_iterator(m_path / below))
+    {
+        const auto name = entry.path().filename().string();
+        const auto relative = (below / name).string();
+        std::error_code ignored; // a link may lead nowhere
+        if (entry.is_regular_file(ignored))
+        {
+            m_files.push_back(relative);
+            bytes += entry.file_size();
+        }
+        else if (entry.is_directory(ignored) && name.front() != '.' && name != "node_modules" &&
+                 relative != "results" && !(relative == "vendor" && IsGo()) &&
+                 !Has(relative + "/scenario.yaml") && !Has(relative + "/inputs/.copies.json") &&
+                 !(Has(relative + "/manifest.json") && Has(relative + "/inputs")))
+        {
+            AddFiles(relative, bytes);
+        }
+        if (m_files.size() > MOST_FILES || bytes > MOST_BYTES)
+        {
+            throw std::invalid_argument("the folder may have at most 5,000 files and 100 MB, not "
+                                        "counting node_modules and vendor");
+        }
+    }
+}
+
+const fs::path&
+ChaincodeFolder::GetPath() const
+{
+    return m_path;
+}
+
+bool
+ChaincodeFolder::IsGo() const
+{
+    return Has("go.mod");
+}
+
+bool
+ChaincodeFolder::Has(const std::string& name) const
+{
+    std::error_code ignored;
+    return fs::exists(m_path / name, ignored);
+}
+
+const std::vector<std::string>&
+ChaincodeFolder::GetFiles() const
+{
+    return m_files;
+}
+
+std::string
+ChaincodeFolder::Read(const std::string& name) const
+{
+    std::ostringstream text;
+    text << std::ifstream(m_path / name, std::ios::binary).rdbuf();
+    return text.str();
+}
+
+std::string
+ChaincodeFolder::GetFingerprint(const std::vector<std::string>& files,
+                                const std::string& salt) const
+{
+    auto digest = Sha256({salt});
+    for (const auto& name : files)
+    {
+        digest = Sha256({digest, Sha256({name}), Read(name)});
+    }
+    return SharedBytes(digest).ToHex().substr(0, 16);
+}
+
+void
+ChaincodeFolder::CopyTo(const fs::path& target) const
+{
+    for (const auto& name : m_files)
+    {
+        fs::create_directories((target / name).parent_path());
+        fs::copy_file(m_path / name, target / name);
+        fs::permissions(target / name, fs::perms::owner_write, fs::perm_options::add);
+    }
+}
+
+} // namespace iotledger
+} // namespace ns3

@@ -1,0 +1,301 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "chaincode-process.h"
+
+#include "shim-stream.h"
+#include "shim-transaction.h"
+
+#include <algorithm>
+#include <cmath>
+#include <cstdlib>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+namespace
+{
+
+/// Keys that a chaincode may read at once; sampleconfig/core.yaml, maxSizeGetMultipleKeys.
+constexpr uint32_t MOST_KEYS_AT_ONCE = 1000;
+
+/// @return the name of a function as a line of text can have it.
+std::string
+ShowFunction(std::string name)
+{
+    constexpr std::size_t LONGEST = 100;
+    name.resize(std::min(name.size(), LONGEST));
+    std::replace_if(
+        name.begin(),
+        name.end(),
+        [](unsigned char letter) { return letter < ' ' || letter > '~'; },
+        '?');
+    return name;
+}
+
+} // namespace
+
+ChaincodeProcess::ChaincodeProcess(Settings settings, Callbacks callbacks)
+    : m_settings(std::move(settings)),
+      m_callbacks(std::move(callbacks))
+{
+}
+
+ChaincodeProcess::~ChaincodeProcess() = default;
+
+ChaincodeResponse
+ChaincodeProcess::Init(ChaincodeStub& stub)
+{
+    return Execute(stub, true);
+}
+
+ChaincodeResponse
+ChaincodeProcess::Invoke(ChaincodeStub& stub)
+{
+    return Execute(stub, false);
+}
+
+void
+ChaincodeProcess::Start()
+{
+    if (!m_stream)
+    {
+        Try(nullptr, [this] {
+            const auto wait = BeginWait("has not registered with its peer");
+            Launch(wait);
+            Register(wait);
+        });
+    }
+}
+
+void
+ChaincodeProcess::Stop()
+{
+    ReportUsage();
+    m_process.reset(); // first, or it would complain of its connection
+    m_stream.reset();
+}
+
+const ProgramLog*
+ChaincodeProcess::GetLog() const
+{
+    return m_log ? &*m_log : nullptr;
+}
+
+bool
+ChaincodeProcess::Try(const std::string* function, const std::function<void()>& work)
+{
+    try
+    {
+        if (!m_hasFailed)
+        {
+            work();
+        }
+    }
+    catch (const std::exception& error)
+    {
+        std::string reason = error.what();
+        // A process that dies closes its connection first, and may not have printed all yet.
+        for (int step = 0; m_process && m_process->GetEnd().empty() && step < 10; ++step)
+        {
+            std::this_thread::sleep_for(RealWait::STEP);
+        }
+        if (m_process && !m_process->GetEnd().empty())
+        {
+            reason = "has ended with " + m_process->GetEnd();
+        }
+        m_hasFailed = true;
+        m_process.reset(); // the stream stays: a call further up may be using it
+        const auto log = m_log ? m_log->GetTail() : "";
+        m_callbacks.failed(m_settings.title + ", " +
+                           (function ? "in " + ShowFunction(*function) : "at its start") + ": it " +
+                           reason + (m_lateRequest.empty() ? "" : "; before, " + m_lateRequest) +
+                           (log.empty() ? "" : "\n" + log));
+    }
+    return !m_hasFailed;
+}
+
+ChaincodeResponse
+ChaincodeProcess::Execute(ChaincodeStub& stub, bool isInit)
+{
+    Start();
+    const auto function = stub.GetFunction();
+    ChaincodeResponse response;
+    return Try(&function, [&] { response = Converse(stub, isInit); })
+               ? response
+               : ChaincodeResponse::Error("error in simulation: failed to execute transaction " +
+                                          stub.GetTxId() +
+                                          ": error sending: chaincode stream terminated");
+}
+
+ChaincodeResponse
+ChaincodeProcess::Converse(ChaincodeStub& stub, bool isInit)
+{
+    using Type = ShimMessage::Type;
+    ReportUsage();
+    const auto wait = BeginWait("has not answered");
+    ShimTransaction transaction(stub, m_settings.name, isInit);
+    m_stream->Send(transaction.Begin().Encode());
+    for (uint32_t count = 1;; ++count)
+    {
+        const auto message = Receive(wait);
+        if (message.IsRequest() && transaction.Owns(message))
+        {
+            m_stream->Send(transaction.Answer(message).Encode());
+        }
+        else if (message.IsRequest())
+        {
+            m_lateRequest = "it sent " + message.GetTypeName() +
+                            " after its function had returned (is an await missing?)";
+            m_callbacks.warned("chaincode " + m_settings.name + ": " + m_lateRequest);
+            m_stream->Send(message.Refuse("no ledger context").Encode());
+        }
+        else if (message.type != Type::COMPLETED && message.type != Type::ERROR)
+        {
+            throw ProgramError("has sent a message of type " + message.GetTypeName() +
+                               ", which a peer does not take during a call");
+        }
+        else if (transaction.Owns(message))
+        {
+            m_latest = {stub.GetFunction(), wait.GetSeconds()};
+            try
+            {
+                return transaction.End(message);
+            }
+            catch (const ChaincodeError& error)
+            {
+                throw ProgramError("has sent a malformed response (" + error.GetMessage() + ")");
+            }
+        }
+        if (count % 256 == 0) // a chaincode that keeps asking leaves no pause to wait in
+        {
+            wait.Check();
+        }
+    }
+}
+
+RealWait
+ChaincodeProcess::BeginWait(const std::string& late)
+{
+    const auto limit = std::to_string(std::lround(m_settings.timeout));
+    return {m_settings.timeout,
+            late + " within " + limit + " s of real time (fabric.chaincodeTimeout)",
+            [this] {
+                m_callbacks.watch();
+                if (m_process && !m_process->GetEnd().empty())
+                {
+                    throw ProgramError("has ended");
+                }
+            }};
+}
+
+void
+ChaincodeProcess::Launch(const RealWait& wait)
+{
+    if (m_settings.command.arguments.empty())
+    {
+        auto socket = LoopbackSocket::Connect(m_settings.address);
+        if (!socket)
+        {
+            throw ProgramError("does not listen there; start it as a service first");
+        }
+        m_stream = std::make_unique<ShimStream>(std::move(*socket), false);
+        return;
+    }
+    const auto peer = LoopbackSocket::Listen();
+    const auto service = LoopbackSocket::Reserve();
+    const auto id = m_settings.name + ":1.0";
+    auto command = m_settings.command;
+    command.arguments.push_back("--peer.address=" + peer.GetAddress());
+    for (const auto& [name, value] :
+         std::map<std::string, std::string>{{"CHAINCODE_ID", id},
+                                            {"CHAINCODE_SERVER_ADDRESS", service.GetAddress()},
+                                            {"CHAINCODE_TLS_DISABLED", "true"},
+                                            {"CORE_CHAINCODE_ID_NAME", id},
+                                            {"CORE_PEER_ADDRESS", peer.GetAddress()},
+                                            {"CORE_PEER_LOCALMSPID", m_settings.mspId},
+                                            {"CORE_PEER_TLS_ENABLED", "false"},
+                                            {"no_grpc_proxy", "127.0.0.1"}})
+    {
+        command.environment[name] = value;
+    }
+    if (std::getenv("CORE_CHAINCODE_LOGGING_LEVEL") == nullptr) // INFO has a line for each call
+    {
+        command.environment.emplace("CORE_CHAINCODE_LOGGING_LEVEL", "WARNING");
+    }
+    m_process = std::make_unique<ChildProcess>(command, m_log ? *m_log : m_log.emplace());
+    while (!m_stream)
+    {
+        if (auto dialed = peer.Await() ? peer.Accept() : std::nullopt)
+        {
+            m_stream = std::make_unique<ShimStream>(std::move(*dialed), true);
+        }
+        else if (auto socket = LoopbackSocket::Connect(service.GetAddress()))
+        {
+            m_stream = std::make_unique<ShimStream>(std::move(*socket), false);
+        }
+        else
+        {
+            wait.Check();
+        }
+    }
+}
+
+void
+ChaincodeProcess::Register(const RealWait& wait)
+{
+    using Type = ShimMessage::Type;
+    if (const auto first = Receive(wait); first.type != Type::REGISTER)
+    {
+        throw ProgramError("has sent a message of type " + first.GetTypeName() + ", not REGISTER");
+    }
+    ProtobufWriter abilities; // ChaincodeAdditionalParams, which came with Fabric 3.1
+    if (m_settings.writeBatch > 1)
+    {
+        abilities.Number(1, 1).Number(2, m_settings.writeBatch);
+        abilities.Number(3, 1).Number(4, MOST_KEYS_AT_ONCE);
+    }
+    m_stream->Send(ShimMessage{Type::REGISTERED}.Encode());
+    m_stream->Send(ShimMessage{Type::READY, abilities.Take()}.Encode());
+}
+
+ShimMessage
+ChaincodeProcess::Receive(const RealWait& wait)
+{
+    while (true)
+    {
+        auto message = ShimMessage::Decode(m_stream->Receive(wait));
+        if (!message)
+        {
+            throw ProgramError("has sent a message that is no ChaincodeMessage");
+        }
+        if (message->type != ShimMessage::Type::KEEPALIVE)
+        {
+            return std::move(*message);
+        }
+    }
+}
+
+/// Reads the CPU time between calls, when the process is idle and has collected its garbage.
+void
+ChaincodeProcess::ReportUsage()
+{
+    const auto before =
+        std::exchange(m_cpuSeconds, m_process ? m_process->GetCpuSeconds() : std::nullopt);
+    if (auto usage = std::exchange(m_latest, std::nullopt))
+    {
+        if (before && m_cpuSeconds)
+        {
+            usage->cpuSeconds = *m_cpuSeconds - *before;
+        }
+        m_callbacks.used(*usage);
+    }
+}
+
+} // namespace iotledger
+} // namespace ns3

@@ -1,0 +1,110 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#ifndef CHAINCODE_PROCESS_H
+#define CHAINCODE_PROCESS_H
+
+#include "child-process.h"
+
+#include "ns3/chaincode.h"
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+class ShimStream;
+struct ShimMessage;
+
+/**
+ * @brief A real chaincode, which a process of the machine that simulates executes. Internal.
+ *
+ * A call blocks until the process has answered, so no simulated time passes. ShimTransaction
+ * answers its requests. The process is started at the first call.
+ *
+ * It gets the environment and the argument both of a chaincode that dials its peer and of a
+ * chaincode as a service. It is whichever it turns out to be.
+ *
+ * Source: Hyperledger Fabric v3.1.4, core/chaincode/handler.go (registration) and
+ * core/container/dockercontroller (environment); fabric-samples, test-network/scripts/
+ * deployCCAAS.sh (environment of a service).
+ */
+class ChaincodeProcess : public Chaincode
+{
+  public:
+    struct Settings
+    {
+        std::string name;       //!< by which it is installed
+        std::string title;      //!< in errors, such as "chaincode meters of peer1.org1"
+        ProgramCommand command; //!< without arguments: it is a service that somebody else runs
+        std::string address;    //!< of such a service
+        std::string mspId;      //!< of its peer
+        uint32_t writeBatch{1}; //!< as in FabricRelease
+        double timeout{30};     //!< [s] of real time, to start and for each call
+    };
+
+    /// What a call has taken of the real machine.
+    struct Usage
+    {
+        std::string function;
+        double wallSeconds{0};              //!< [s]
+        std::optional<double> cpuSeconds{}; //!< [s] of the process, until its next call
+    };
+
+    struct Callbacks
+    {
+        std::function<void()> watch; //!< during long waits; may throw a ProgramError to end them
+        std::function<void(const Usage& usage)> used;
+        std::function<void(const std::string& text)> warned;
+
+        /// The process is of no use any more. The text is a line, followed by the end of its log.
+        std::function<void(const std::string& text)> failed;
+    };
+
+    ChaincodeProcess(Settings settings, Callbacks callbacks);
+    ~ChaincodeProcess() override;
+
+    ChaincodeResponse Init(ChaincodeStub& stub) override;
+    ChaincodeResponse Invoke(ChaincodeStub& stub) override;
+
+    void Start(); //!< ahead of the first call
+    void Stop();  //!< kills the process. The next call starts another one
+
+    const ProgramLog* GetLog() const; //!< of all its processes; null: there was none
+
+  private:
+    /// Does @p work, unless it has failed before. @return false if it has failed, now or before
+    /// @param function that is called; null: the process starts
+    bool Try(const std::string* function, const std::function<void()>& work);
+
+    ChaincodeResponse Execute(ChaincodeStub& stub, bool isInit);
+    ChaincodeResponse Converse(ChaincodeStub& stub, bool isInit);
+    RealWait BeginWait(const std::string& late);
+    void Launch(const RealWait& wait);
+    void Register(const RealWait& wait);
+    ShimMessage Receive(const RealWait& wait);
+    void ReportUsage();
+
+    Settings m_settings;
+    Callbacks m_callbacks;
+    std::optional<ProgramLog> m_log;
+    std::unique_ptr<ChildProcess> m_process; //!< null: none runs, or it is somebody else's
+    std::unique_ptr<ShimStream> m_stream;    //!< null until it is started
+    std::optional<Usage> m_latest;           //!< of the call whose CPU time is not read yet
+    std::optional<double> m_cpuSeconds;      //!< [s] of the process, when that call began
+    std::string m_lateRequest;               //!< tells of the latest request after its call's end
+    bool m_hasFailed{false};
+};
+
+} // namespace iotledger
+} // namespace ns3
+
+#endif /* CHAINCODE_PROCESS_H */

@@ -1,0 +1,302 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""How real chaincodes are built, started, stopped and kept in results. fake_chaincode.py stands for them."""
+
+import json
+import os
+import shutil
+import signal
+import socket
+import subprocess
+import sys
+import time
+from pathlib import Path
+
+import iotledger as il
+import pytest
+
+FAKE = Path(__file__).with_name("fake_chaincode.py")
+PROGRAM = [sys.executable, "-m", "iotledger"]
+
+
+@pytest.fixture(autouse=True)
+def cache(tmp_path, monkeypatch):
+    monkeypatch.setenv("IOT_LEDGER_CACHE", str(tmp_path / "cache"))
+
+
+def ledger(chaincode=FAKE, **fabric):
+    return {"network": {"fidelity": "message"},
+            "fabric": {"chaincode": str(chaincode), "organizations": 2, "orderers": 1, "BatchTimeout": "100ms",
+                       **fabric}}
+
+
+def load(function, *arguments, chaincode=FAKE, **fabric):
+    return {**ledger(chaincode, **fabric), "workload": {
+        "operations": {"call": {"function": function, "arguments": [*map(str, arguments)]}},
+        "rounds": [{"label": "calls", "operation": "call", "txNumber": 2,
+                    "rateControl": {"type": "fixed-rate", "opts": {"tps": 5}}}]}}
+
+
+def answers(scenario, *calls):
+    """What each call returns. One that begins with ! is submitted; a number is a time to sleep."""
+    found = []
+
+    async def device(node):
+        for call in calls:
+            if isinstance(call, int):
+                await node.sleep(call)
+                continue
+            function, *arguments = call.split()
+            done = await (node.submit if function[0] == "!" else node.evaluate)(function.lstrip("!"), *arguments)
+            found.append(done.value if done else done.error)
+
+    il.run(scenario, devices={"device": device})
+    return found
+
+
+def command(folder, *arguments):
+    return subprocess.run([*PROGRAM, *arguments], cwd=folder, capture_output=True, text=True, timeout=120)
+
+
+def script(path, text):
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(f"#!/bin/sh\n{text}\n")
+    path.chmod(0o755)
+    return path
+
+
+def package(folder, **fields):
+    script(folder / "start.sh", f'exec "{FAKE}" "$@"')
+    (folder / "package.json").write_text(json.dumps({"scripts": {"start": "./start.sh"}, **fields}))
+    return folder
+
+
+def tool(tmp_path, monkeypatch, name, text):
+    """Puts a script in the place of a tool. @return the file that gets its arguments"""
+    script(tmp_path / "bin" / name, f'echo "$*" >> "{tmp_path}/{name}.txt"\n{text}')
+    monkeypatch.setenv("PATH", f"{tmp_path / 'bin'}:{os.environ['PATH']}")
+    return tmp_path / f"{name}.txt"
+
+
+def wait_for(condition):
+    end = time.monotonic() + 60
+    while not condition():
+        assert time.monotonic() < end
+        time.sleep(0.02)
+
+
+def is_gone(process):
+    try:
+        return Path(f"/proc/{process}/stat").read_text().rpartition(") ")[2][0] == "Z"
+    except OSError:
+        return True
+
+
+def test_write_batches_and_multiple_keys_are_offered_from_fabric_3_1():
+    assert answers(ledger(version="3.1"), "abilities", "!batch a b c", 1, "multiple c a b") == [
+        "{1: [1], 2: [1000], 3: [1], 4: [1000]}", "", "C,,B"]
+    assert answers(ledger(version="2.5"), "abilities") == ["{}"]
+
+
+def test_errors_are_worded_as_in_the_handler_of_a_peer():
+    late, purge, error = answers(ledger(), "ask 16", "ask 23", "error")
+
+    assert late.startswith("QUERY_STATE_NEXT failed: transaction ID: ") and late.endswith(": query iterator not found")
+    assert purge.startswith("PURGE_PRIVATE_DATA failed: ") and purge.endswith(": only applicable for private data")
+    assert error.endswith("error in simulation: transaction returned with failure: no way")
+
+
+def test_a_request_after_the_end_of_its_call_is_refused_and_warned_of():
+    result = il.run(load("late"))
+
+    assert set(result.transactions["code"]) == {"VALID"}
+    assert any("PUT_STATE after its function had returned" in line for line in result.manifest["warnings"])
+    assert "no ledger context" in (result.folder / "logs" / "fake-chaincode.peer1.org1.log").read_text()
+
+
+@pytest.mark.parametrize("sharing, processes, msps", [("per-peer", 4, 2), ("per-organization", 2, 2), ("shared", 1, 1)])
+def test_peers_have_a_process_for_all_their_channels_or_share_one(tmp_path, sharing, processes, msps):
+    started = script(tmp_path / "cc", f'echo $CORE_PEER_LOCALMSPID >> started.txt; exec "{FAKE}" "$@"')
+    scenario = load("put", "key${number}", chaincode=started, chaincodeProcess=sharing, channels=2,
+                    organizations=[{"name": "Org1", "peers": 2}, {"name": "Org2", "peers": 2}])
+    scenario["workload"]["clients"] = 4
+    scenario["workload"]["rounds"][0]["txNumber"] = 16
+
+    assert set(il.run(scenario).transactions["code"]) == {"VALID"}
+    lines = (tmp_path / "started.txt").read_text().split()
+    assert (len(lines), len(set(lines))) == (processes, msps)
+
+
+def test_a_peers_crash_resets_the_global_variables_of_its_chaincode():
+    faults = [{"type": "crash", "node": "peer1.org1", "at": "2s", "until": "3s"}]
+    first, second, third = (own.split() for own in answers(
+        {**ledger(organizations=1), "faults": faults}, "who", "who", 20, "who"))
+
+    assert first[:2] == second[:2] and (first[2], second[2]) == ("1", "2")
+    assert third[1] != first[1] and third[2] == "1"
+    assert is_gone(first[1]) and is_gone(third[1])
+
+
+def test_pings_are_answered_while_the_simulation_is_paused(tmp_path):
+    async def device(node):
+        await node.evaluate("ping", str(tmp_path / "answered"))
+        simulation.pause()
+        await node.sleep(1)
+
+    with il.Simulation(ledger(), devices={"device": device}) as simulation:
+        assert simulation.run_until(1000)
+        wait_for((tmp_path / "answered").exists)
+
+
+def test_the_real_cpu_time_of_a_function_does_not_change_the_simulated_one():
+    slow, fast = (il.run(load("spin", seconds)) for seconds in ("0.05", "0.00"))
+    times, = json.loads((slow.folder / "logs" / "functions.json").read_text())
+
+    assert (times["function"], times["calls"]) == ("spin", 4)
+    assert times["cpuSeconds"] > 0.04 and 0 < times["simulatedCpuSeconds"] < 0.002
+    assert list(slow.transactions["latency_s"]) == pytest.approx(list(fast.transactions["latency_s"]), rel=0.01)
+
+
+@pytest.mark.parametrize("function, reason", [
+    ("crash", "has ended with exit code 7\nout of luck$"), ("garbage", "not gRPC"),
+    ("no-message", "no ChaincodeMessage"), ("register", "type REGISTER"),
+    ("bad-response", "malformed response"), ("chatter", "not answered within 2 s")])
+def test_a_chaincode_that_misbehaves_ends_the_run(function, reason):
+    with pytest.raises(il.RunError, match=f"^chaincode fake-chaincode of peer1.org., in {function}: it .*{reason}"):
+        il.run(load(function, chaincodeTimeout="2s"))
+
+
+@pytest.mark.parametrize("text, reason", [("echo no luck; exit 3", "has ended with exit code 3\nno luck"),
+                                          ("sleep 600", "has not registered with its peer within 1 s")])
+def test_a_chaincode_that_does_not_start_ends_the_run(tmp_path, text, reason):
+    with pytest.raises(il.RunError, match=f"at its start: it {reason}"):
+        il.run(load("any", chaincode=script(tmp_path / "cc", text), chaincodeTimeout="1s"))
+
+
+def test_an_address_at_which_nothing_listens_ends_the_run():
+    with socket.socket() as reserved:
+        reserved.bind(("127.0.0.1", 0))
+        with pytest.raises(il.RunError, match="does not listen there"):
+            il.run(load("any", chaincode=f"127.0.0.1:{reserved.getsockname()[1]}"))
+
+
+def test_the_command_prints_the_log_of_a_crashed_chaincode_and_keeps_it(tmp_path):
+    (tmp_path / "s.yaml").write_text(json.dumps(load("crash")))
+    ended = command(tmp_path, "run", "s.yaml", "--out", "out")
+
+    assert ended.returncode == 1 and "out of luck" in ended.stderr and "in crash: it has ended" in ended.stderr
+    assert "out of luck" in (tmp_path / "out" / "0001" / "run1-stderr.txt").read_text()
+
+
+@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGKILL])
+def test_no_process_outlives_a_run_that_is_interrupted_or_killed(tmp_path, number):
+    scenario = load("hang", tmp_path / "pids", chaincodeTimeout="600s")
+    code = f"import signal, iotledger; signal.signal(2, signal.default_int_handler); iotledger.run({scenario!r})"
+    with subprocess.Popen([sys.executable, "-c", code], stderr=subprocess.PIPE, text=True,
+                          env={**os.environ, "TMPDIR": str(tmp_path)}) as run:
+        try:
+            wait_for((tmp_path / "pids").exists)
+            run.send_signal(number)
+            assert ("KeyboardInterrupt" in run.communicate(timeout=60)[1]) == (number == signal.SIGINT)
+        finally:
+            run.kill()
+    wait_for(lambda: all(map(is_gone, (tmp_path / "pids").read_text().split())))
+
+
+@pytest.mark.parametrize("value, hint", [
+    ("./absent", "no such file"), ("./empty", "neither package.json nor go.mod"), ("broken", "not a JSON object"),
+    ("./broken/package.json", "not executable"), ("./large", "at most 5,000 files and 100 MB"),
+    ("192.0.2.1:9999", "host must be localhost"), ("chaincode.invalid:9999", "host must be"),
+    ("0.0.0.0:9999", "host must be"), ("127.0.0.1:99999", "port from 1")])
+def test_what_is_no_chaincode_is_refused_when_the_scenario_is_read(tmp_path, value, hint):
+    (tmp_path / "empty").mkdir()
+    (package(tmp_path / "broken") / "package.json").write_text("{")
+    with open(package(tmp_path / "large") / "data", "wb") as file:
+        file.truncate(101 << 20)
+    (tmp_path / "s.yaml").write_text(json.dumps(load("any", chaincode=value)))
+
+    with pytest.raises(il.ScenarioError, match=f"s.yaml:1: fabric.chaincode: expected a chaincode's folder.*{hint}"):
+        il.Scenario.load(tmp_path / "s.yaml")
+
+
+def test_too_many_processes_are_refused():
+    with pytest.raises(il.ScenarioError, match="at most 100 chaincode processes.*fabric.chaincodeProcess"):
+        il.Scenario.of(load("any", organizations=101))
+
+
+def test_parameters_are_environment_variables():
+    assert answers(ledger(chaincodeParameters={"LIMIT": 5}), "variable LIMIT") == ["5"]
+
+
+def test_packages_are_installed_once_outside_the_folder_and_typescript_is_built_after_each_edit(tmp_path, monkeypatch):
+    calls = tool(tmp_path, monkeypatch, "npm", 'if [ $1 = run ]; then cp a.ts a.js; else mkdir node_modules; fi')
+    folder = package(tmp_path / "cc", dependencies={"fabric-contract-api": "2.5"}, main="a.js",
+                     scripts={"start": "./start.sh", "build": "tsc"})
+    for text in ("first", "first", "second"):
+        (folder / "a.ts").write_text(text)
+        assert answers(ledger(folder), "file a.js") == [text]
+
+    assert [line.split()[:2] for line in calls.read_text().splitlines()] == [
+        ["install", "--include=dev"], ["run", "build"], ["run", "build"]]
+    assert sorted(path.name for path in folder.iterdir()) == ["a.ts", "package.json", "start.sh"]
+    installed, = (tmp_path / "cache" / "chaincode").glob("npm-*/package.json")
+    assert list(json.loads(installed.read_text())["overrides"].values()) == ["0.4.0"]
+
+
+def test_a_build_that_fails_shows_its_output_and_is_tried_again(tmp_path, monkeypatch):
+    calls = tool(tmp_path, monkeypatch, "npm", "echo no registry; exit 1")
+    folder = package(tmp_path / "cc", dependencies={"a": "1"})
+    (folder / "package-lock.json").write_text("{}")
+    for _ in range(2):
+        with pytest.raises(il.RunError, match="`npm ci` has ended with exit code 1\nno registry"):
+            il.run(load("any", chaincode=folder))
+
+    assert calls.read_text().count("ci --omit=dev") == 2
+
+
+@pytest.mark.parametrize("mode", ["readonly", "vendor"])
+def test_a_folder_with_go_mod_is_built_by_go(tmp_path, monkeypatch, mode):
+    calls = tool(tmp_path, monkeypatch, "go", f'test -f go.mod && cp "{FAKE}" "$5"')
+    (tmp_path / "cc" / mode).mkdir(parents=True)
+    (tmp_path / "cc" / "go.mod").write_text("module cc\n")
+
+    assert answers(ledger(tmp_path / "cc"), "variable CHAINCODE_ID") == ["cc:1.0"]
+    assert calls.read_text().startswith(f"build -mod={mode} ")
+
+
+def test_a_jar_is_started_by_java(tmp_path, monkeypatch):
+    calls = tool(tmp_path, monkeypatch, "java", f'exec "{FAKE}" "$@"')
+    (tmp_path / "cc.jar").write_text("")
+
+    assert answers(ledger(tmp_path / "cc.jar"), "variable CHAINCODE_ID") == ["cc:1.0"]
+    assert calls.read_text().startswith(f"-jar {tmp_path}/cc.jar --peer.address=127.0.0.1:")
+
+
+def test_a_sweep_builds_once_repeats_its_runs_after_an_edit_and_keeps_a_copy(tmp_path, monkeypatch):
+    calls = tool(tmp_path, monkeypatch, "npm", "sleep 0.5; mkdir node_modules")
+    folder = package(tmp_path / "cc", dependencies={"a": "1"})
+    (folder / ".env").write_text("SECRET=1")
+    (folder / "s.yaml").write_text(json.dumps({**load("put", "key", chaincode="."), "sweep": {"repetitions": 2}}))
+    out = folder / "out"  # within the chaincode's own folder
+
+    def sweep():
+        il.sweep(folder / "s.yaml", out=out, jobs=2)
+        return (out / "0001" / "run1" / "manifest.json").read_text()
+
+    first = sweep()
+    assert len(calls.read_text().splitlines()) == 1
+    assert sweep() == first
+    (folder / "node_modules" / "a").mkdir(parents=True)  # which only the original has
+    (folder / "package.json").write_text((folder / "package.json").read_text() + "\n")
+    assert sweep() != first and len(calls.read_text().splitlines()) == 1
+    copy, = out.glob("inputs/*/cc")
+    assert sorted(path.name for path in copy.iterdir()) == ["package.json", "s.yaml", "start.sh"]
+
+    moved = shutil.move(out, tmp_path / "moved")
+    shutil.rmtree(folder)
+    ended = command(tmp_path, "run", "moved/scenario.yaml", "--out", "again")
+    assert "Chaincode: CPU time per call" in ended.stdout, ended.stderr
+    assert "Chaincode: CPU time per call" in (tmp_path / "again" / "report.html").read_text()
+    for table in ("transactions.csv", "summary.csv"):
+        assert (tmp_path / "again" / table).read_bytes() == (moved / table).read_bytes()

@@ -1,0 +1,125 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The contracts of examples/chaincode, on Fabric's own shims. tools/test.sh installs those for Node.js."""
+
+import json
+import os
+import shutil
+import socket
+import subprocess
+from pathlib import Path
+
+import iotledger as il
+import pytest
+
+ROOT = Path(__file__).resolve().parents[2]
+MODULES = ROOT / "build" / "chaincode" / "node_modules"
+needs_node = pytest.mark.skipif(not (MODULES.is_dir() and shutil.which("node")), reason="needs Node.js and fabric-shim")
+
+
+@pytest.fixture
+def examples(tmp_path, monkeypatch):
+    monkeypatch.setenv("IOT_LEDGER_CACHE", str(tmp_path / "cache"))
+    folder = shutil.copytree(ROOT / "examples" / "chaincode", tmp_path / "examples",
+                             ignore=shutil.ignore_patterns("node_modules", "results"))
+    (folder / "node_modules").symlink_to(MODULES)
+    return folder
+
+
+def run(chaincode, calls, **fabric):
+    """Makes each call; one that begins with ! is submitted. @return what they ended with, and the result"""
+    ends = []
+
+    async def device(node):
+        for function, *arguments in calls:
+            invoke = node.submit if function[0] == "!" else node.evaluate
+            ends.append(await invoke(function.lstrip("!"), *arguments, transient={"value": "secret"}))
+            await node.sleep(0.2)
+
+    fabric = {"chaincode": str(chaincode), "chaincodeName": "cc", "organizations": 2, "orderers": 1,
+              "BatchTimeout": "100ms", **fabric}
+    return ends, il.run({"network": {"fidelity": "message"}, "fabric": fabric}, devices={"device": device})
+
+
+def tables(result):
+    return [(result.folder / f"{name}.csv").read_text() for name in ("transactions", "blocks", "resources")]
+
+
+@needs_node
+def test_the_contract_in_javascript_gives_the_same_tables_as_its_twin_in_cpp(examples):
+    calls = [("!Fill", 0, 205), ("!Put", "a", "é" * 300_000), ("Get", "a"), ("!PutT", "b"), ("Get", "b"),
+             ("!GetPut", "b", "c", "1"), ("!Del", "c"), ("Get", "c"), ("Noop",), ("!RangePut", "k", "l", "sum"),
+             *(("Range", "k", f"k{count:06}") for count in (0, 99, 100, 101, 200)),
+             ("RangePage", "k", "l", 150, ""), ("RangePage", "k", "l", 150, "k000150"),
+             ("!Call", "other", "Put", "x", "1"), ("Call", "other", "Get", "x")]
+    (real, first), (built_in, second) = (run(own, calls, chaincodes={"other": {"chaincode": "key-value"}})
+                                         for own in (examples / "key-value", "key-value"))
+
+    assert all(real), [own.error for own in real]
+    assert real == built_in and tables(first) == tables(second)
+    assert [own.value.split()[0] for own in real[10:17]] == ["0", "99", "100", "101", "200", "150", "55"]
+
+
+@needs_node
+def test_the_contract_sees_its_history_its_proposal_its_client_and_its_peer(examples):
+    organizations = [{"name": "Org1", "peers": 1, "attributes": {"role": "auditor"}}]
+    ends, _ = run(examples / "key-value", [("!Put", "a", "1"), ("!Del", "a"), ("History", "a"), ("Proposal",),
+                                           ("Call", "absent", "Get", "a")], organizations=organizations)
+    history, proposal = (json.loads(own.value) for own in ends[2:4])
+
+    assert [(own["txId"], own["value"], own["isDelete"]) for own in history] == [
+        (ends[1].id, "", True), (ends[0].id, "1", False)]
+    assert history[0]["seconds"] >= history[1]["seconds"] > 1e9
+    assert (proposal["txId"], proposal["role"], proposal["peer"]) == (ends[3].id, "auditor", "Org1MSP")
+    assert len(proposal["nonce"]) == 48 and proposal["signatureBytes"] >= 70 and "CN=" in proposal["client"]
+    assert f"INVOKE_CHAINCODE failed: transaction ID: {ends[4].id}: " in ends[4].error
+
+
+@needs_node
+def test_a_contract_that_runs_as_a_service_is_reached_at_its_address(examples):
+    with socket.create_server(("127.0.0.1", 0)) as probe:
+        port = probe.getsockname()[1]
+    arguments = [MODULES / ".bin" / "fabric-chaincode-node", "server", f"--chaincode-address=127.0.0.1:{port}",
+                 "--chaincode-id=cc"]
+    with subprocess.Popen(arguments, cwd=examples / "key-value", stdout=subprocess.PIPE, text=True) as service:
+        try:
+            next(line for line in service.stdout if "Bootstrap process completed" in line)
+            counts = [run(f"{host}:{port}", [("Count",)])[0][0].value for host in ("127.0.0.1", "localhost")]
+        finally:
+            service.kill()
+
+    assert counts == ["1", "2"]
+
+
+@needs_node
+def test_a_program_that_listens_instead_of_dialing_is_recognized(examples):
+    program = examples / "key-value" / "service.sh"
+    program.write_text(f'#!/bin/sh\nexec "{MODULES}/.bin/fabric-chaincode-node" server '
+                       "--chaincode-address=$CHAINCODE_SERVER_ADDRESS --chaincode-id=$CHAINCODE_ID\n")
+    program.chmod(0o755)
+
+    assert run(program, [("!Put", "a", "1"), ("Get", "a")], organizations=1)[0][1].value == "1"
+
+
+@needs_node
+def test_the_meters_show_their_hot_key_and_their_clock(examples):
+    result = il.run(il.Scenario.load(examples / "meters.yaml").set("fabric.chaincodeProcess", "shared"))
+    rows = result.transactions
+    succeeded = rows[rows["code"] == "VALID"].groupby("round", observed=True).size()
+
+    assert succeeded["own-key"] == 100
+    assert succeeded["hot-key"] == len(set(rows[rows["round"] == "hot-key"]["block"].dropna()))  # one in each block
+    assert set(result.conflicts["key"]) == {"total"}
+    assert succeeded.get("clock", 0) < 100  # two calls may fall into the same millisecond
+
+
+@pytest.mark.skipif(not shutil.which("go"), reason="needs Go")
+def test_the_counter_in_go(examples):
+    """Go's shim is in no package of Debian or conda-forge, so this runs only where its modules are on the machine."""
+    if subprocess.run(["go", "mod", "tidy"], cwd=examples / "counter", capture_output=True,
+                      env={**os.environ, "GOPROXY": "off", "GOTOOLCHAIN": "local"}).returncode:
+        pytest.skip("needs fabric-chaincode-go in Go's module cache")
+    ends, _ = run(examples / "counter", [("!Add", "a", "b"), ("!Add", "a"), ("Get", "a"), ("Get", "b")], version="3.1")
+
+    assert [own.value for own in ends[2:]] == ["2", "1"]
