@@ -59,9 +59,10 @@ std::vector<ServePart::Facts>
 DescribePorts(const PythonPorts& ports)
 {
     std::vector<ServePart::Facts> all;
-    for (const auto& [port, server, facts] : ports.Get().GetWays())
+    for (const auto& way : ports.Get().GetWays())
     {
-        all.push_back(facts);
+        const auto& port = way.port;
+        all.push_back(way.facts);
         all.back().insert(
             {{"protocol", port.protocol}, {"node", port.node}, {"server", port.server}});
     }

@@ -21,9 +21,14 @@ namespace iotledger
 namespace
 {
 
-constexpr std::string_view RECORDING_HEAD = "iot-ledger recording 2\n";
-constexpr std::string_view RECORDING_HEAD_1 = "iot-ledger recording 1\n";
+constexpr uint32_t RECORDING_VERSION = 3;
 constexpr std::size_t ENTRY_HEAD = 1 + 8 + 8 + 4; //!< [B]
+
+std::string
+MakeRecordingHead(uint32_t version = RECORDING_VERSION)
+{
+    return "iot-ledger recording " + std::to_string(version) + "\n";
+}
 
 /// @return the next @p size bytes of a file, or fewer at its end.
 std::string
@@ -39,9 +44,9 @@ ReadBytes(std::ifstream& file, std::size_t size)
 
 RelayRecording::RelayRecording(const std::string& path, uint64_t largest)
     : m_file(path, std::ios::binary),
-      m_room(largest - std::min<uint64_t>(largest, RECORDING_HEAD.size()))
+      m_room(largest - std::min<uint64_t>(largest, MakeRecordingHead().size()))
 {
-    if (!(m_file << RECORDING_HEAD << std::flush))
+    if (!(m_file << MakeRecordingHead() << std::flush))
     {
         throw std::runtime_error(path + ": " + std::strerror(errno));
     }
@@ -92,9 +97,13 @@ RelayReplay::RelayReplay(const std::string& path)
     {
         throw std::invalid_argument(std::strerror(errno));
     }
-    const auto head = ReadBytes(m_file, RECORDING_HEAD.size());
-    m_isOfVersion1 = head == RECORDING_HEAD_1;
-    if (!head.empty() && head != RECORDING_HEAD && !m_isOfVersion1)
+    const auto head = ReadBytes(m_file, MakeRecordingHead().size());
+    m_version = RECORDING_VERSION;
+    while (!head.empty() && m_version > 0 && head != MakeRecordingHead(m_version))
+    {
+        --m_version;
+    }
+    if (m_version == 0)
     {
         throw std::invalid_argument("it does not start with the header of a supported format");
     }
@@ -113,7 +122,7 @@ RelayReplay::Next()
     {
         return std::nullopt;
     }
-    if (kind < Kind::OPEN || kind > Kind::CLOCK || time < m_last.GetNanoSeconds() ||
+    if (kind < Kind::OPEN || kind > Kind::PORTS || time < m_last.GetNanoSeconds() ||
         size > LARGEST_ENTRY)
     {
         throw std::invalid_argument("it is damaged before byte " + std::to_string(m_file.tellg()));
@@ -125,10 +134,10 @@ RelayReplay::Next()
                : std::optional(RelayEntry{kind, connection, SharedBytes(data), m_last});
 }
 
-bool
-RelayReplay::IsOfVersion1() const
+uint32_t
+RelayReplay::GetVersion() const
 {
-    return m_isOfVersion1;
+    return m_version;
 }
 
 void

@@ -35,6 +35,7 @@ struct RelayEntry
         WARNING = 7, //!< of the run, and for events.csv: the event, a space, and its detail
         STOP = 8,    //!< the run ends; in a recording with the fingerprint of all answers, as text
         CLOCK = 9,   //!< the real time [s] since 1970-01-01 UTC, as text
+        PORTS = 10,  //!< the real port number of each port, as text with spaces between them
     };
 
     Kind kind;
@@ -47,11 +48,12 @@ struct RelayEntry
  * @ingroup iot-ledger
  * @brief Writes what real programs do to a file, from which RelayReplay reads it.
  *
- *     recording = "iot-ledger recording 2" LF *entry ; an empty file has no entries
+ *     recording = "iot-ledger recording 3" LF *entry ; an empty file has no entries
  *     entry     = kind[1] time[8] connection[8] size[4] data[size]
  *
  * Numbers are big endian, the time is in nanoseconds and never falls. Version 1 has no CLOCK, and
- * its peers had other TLS certificates.
+ * its peers had other TLS certificates. Version 2 has no PORTS: orderers and certificate
+ * authorities had no ports, and peers answered real programs as they answer simulated clients.
  */
 class RelayRecording
 {
@@ -86,12 +88,12 @@ class RelayReplay
 
     void CheckAll(); //!< reads all entries, and throws as Next does
 
-    bool IsOfVersion1() const;
+    uint32_t GetVersion() const; //!< from 1; that of an empty file is the latest
 
   private:
     std::ifstream m_file;
     Time m_last;
-    bool m_isOfVersion1{false};
+    uint32_t m_version{0};
 };
 
 } // namespace iotledger

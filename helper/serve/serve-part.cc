@@ -15,6 +15,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <sstream>
 
 namespace ns3
 {
@@ -270,6 +271,14 @@ ServePart::Apply(const RelayEntry& entry)
         const bool isKnown = seconds && *seconds <= UINT32_MAX;
         m_realClock =
             isKnown ? std::optional(Seconds(static_cast<uint32_t>(*seconds))) : std::nullopt;
+    }
+    else if (entry.kind == Kind::PORTS)
+    {
+        std::istringstream numbers(entry.data.ToString());
+        for (auto& way : m_ways)
+        {
+            numbers >> way.number;
+        }
     }
     else if (entry.kind == Kind::WARNING)
     {

@@ -45,7 +45,8 @@ class ServePart : public SimulationPart
     {
         GuestPort port;
         Address server{};
-        Facts facts{}; //!< that a real program needs, such as tls
+        Facts facts{};      //!< that a real program needs, such as tls
+        uint16_t number{0}; //!< of the real port; 0: it is not known
     };
 
     explicit ServePart(SharedNetwork& network); //!< @param network must outlive this
@@ -61,8 +62,9 @@ class ServePart : public SimulationPart
 
     // For the parts of the servers.
 
-    std::vector<Way>& GetWays(); //!< one for each of ServeSettings::ports
-    Facts& GetCredentials();     //!< texts of files, by their relative paths
+    /// @return one for each of ServeSettings::ports. A part may append more when it is installed.
+    std::vector<Way>& GetWays();
+    Facts& GetCredentials(); //!< texts of files, by their relative paths
     Relay& GetRelay();
 
     /// @return the real time since 1970-01-01 UTC as it was last fed, or recorded; none if it was

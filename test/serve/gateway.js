@@ -9,7 +9,9 @@
 const connect = require('../../examples/serve/connect');
 
 const toText = (bytes) => Buffer.from(bytes).toString();
-const failure = (promise) => promise.then(() => 'none', (error) => `${error.constructor.name} ${error.message}`);
+const describe = (error) => [`${error.constructor.name} ${error.message}`,
+    ...error.details.map(({ mspId, address, message }) => `${mspId} ${address} ${message}`)].join('; ');
+const failure = (promise) => promise.then(() => 'none', describe);
 async function first(events) {
     for await (const event of events) {
         events.close();

@@ -26,6 +26,8 @@ def refusal(folder, scenario, *arguments):
 @pytest.mark.parametrize("scenario, arguments, said", [
     (PLAIN, ["--mqtt", "0.0.0.0:0"], "--mqtt: expected an address on loopback"),
     (PLAIN, ["--fabric", "[::]:0"], "--fabric: expected an address on loopback"),
+    (PLAIN, ["--ca", "0.0.0.0:0"], "--ca: expected an address on loopback"),
+    (PLAIN, ["--orderer", "0.0.0.0:0"], "--orderer: expected an address on loopback"),
     (PLAIN, ["--broker", "0.0.0.0:1"], "--broker: expected an address on loopback"),
     (PLAIN, ["--mqtt", "70000"], "a port up to 65535"),
     (PLAIN, ["--speed", "0"], "from 0.001 to 1000"),

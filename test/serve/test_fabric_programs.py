@@ -50,7 +50,9 @@ def test_sdk_submits_evaluates_and_hears_events(tmp_path, network, execution):
         served.stop()
 
         assert re.match("GatewayError .*no peers available", seen.pop("ofNobody"))
-        assert re.match("EndorseError .*nothing", seen.pop("unknown"))
+        assert re.fullmatch("EndorseError 10 ABORTED: failed to endorse transaction, see attached details for more info"
+                            rf"(; Org1MSP peer[02].org1.example.com:({served.ports[0]}|{served.ports[1]}) "
+                            "chaincode response 500, [^;]*nothing.*)+", seen.pop("unknown"))
         assert re.match("GatewayError .*access denied", seen.pop("forged"))
         assert seen == {"result": "5", "event": ["added", "5"], "transactionsInBlock": 1, "value": "5", "ofOrg2": "5",
                         "codes": [0, 11]}  # VALID, MVCC_READ_CONFLICT
@@ -84,7 +86,7 @@ def test_peer_speaks_h2_by_alpn_and_outlasts_nonsense(tmp_path):
 def test_caliper_reports_what_the_simulated_caliper_does(tmp_path):
     workspace = shutil.copytree(EXAMPLES, tmp_path / "workspace", ignore=shutil.ignore_patterns("node_modules"))
     with Served(tmp_path, EXAMPLES / "ledger.yaml", "--fabric", 0) as served:
-        assert len(served.ports) == 20
+        assert len(served.ports) == 20 + 3 + 4  # peers, orderers, certificate authorities
         assert '"Color":"blue"' in node(EXAMPLES / "application.js", served.files)
         said = node(MODULES / "@hyperledger/caliper-cli/caliper.js", "launch", "manager", "--caliper-workspace", ".",
                     "--caliper-benchconfig", "caliper/benchmark.yaml", "--caliper-flow-only-test",

@@ -25,11 +25,16 @@ def add_parser(commands: Commands) -> None:
         "run and writes its results. Exit code: 0 success; 1 the run failed, or does not meet the key require; 2 bad "
         "usage or bad input.")
     add_scenario(serve, has_jobs=False)
-    for protocol, server in (("mqtt", "broker"), ("fabric", "peers")):
+    for protocol, server, each in (("mqtt", "broker", "entry of serve.mqtt"),
+                                   ("fabric", "peers", "entry of serve.fabric"), ("orderer", "orderers", "orderer"),
+                                   ("ca", "certificate authorities", "organization")):
         serve.add_argument(f"--{protocol}", metavar="PORT", action="extend", default=[],
                            type=lambda text: [_address(one) for one in text.split(",")],
                            help=f"PORT or HOST:PORT at which real programs reach the {server}; 0 picks a free port; "
-                           f"a comma-separated list gives one port per entry of serve.{protocol}")
+                           f"a comma-separated list gives one port per {each}")
+    serve.add_argument("--test-network", action="store_true",
+                       help="use TLS and the ports of the fabric-samples test network: 7051 and 9051 for peers, 7050 "
+                       "for an orderer, 7054 and 8054 for certificate authorities")
     serve.add_argument("--broker", metavar="HOST:PORT", type=_address,
                        help="connect the simulated clients to this real broker")
     serve.add_argument("--speed", metavar="FACTOR", type=_speed, default=1.0,
@@ -52,7 +57,8 @@ def execute(options: argparse.Namespace) -> int:
     from .._serve import serve
     from .._store import folders
 
-    wishes = serve.Wishes(options.mqtt, options.fabric, options.broker, options.speed, options.allow_remote)
+    wishes = serve.Wishes(options.mqtt, options.fabric, options.broker, options.speed, options.allow_remote,
+                          options.orderer, options.ca, options.test_network)
     out, printer = options.out, Printer(options.prints_all)
     try:
         wishes.check()

@@ -31,10 +31,14 @@ from .._store import folders, manifest
 from .._store.inputs import RECORDING, add_modules
 from . import serve_files
 from .serve_address import ALLOW, LOOPBACK, Address
-from .serve_sockets import Sockets
+from .serve_sockets import Kind, Sockets
 from .serving import Limits, Serving
 
 USUAL_PORTS = {"mqtt": 1883, "mqtts": 8883, "fabric": 7051}  # IANA; Fabric's core.yaml
+# fabric-samples/test-network: the port of an organization's first server of each kind, by its domain.
+TEST_NETWORK = {"fabric": {"org1.example.com": 7051, "org2.example.com": 9051, "org3.example.com": 11051},
+                "orderer": {"example.com": 7050},
+                "ca": {"org1.example.com": 7054, "org2.example.com": 8054, "org3.example.com": 11054}}
 # Events that are shown as they happen.
 SHOWN = ("crash", "restart", "link-down", "link-down-ended", "malformed", "refused", "lag-exceeded", "memory-limit",
          "connection-limit")
@@ -50,20 +54,33 @@ class Wishes:
     broker: Address | None = None
     speed: float = 1.0
     allows_remote: bool = False
+    orderer: Sequence[Address] = ()
+    ca: Sequence[Address] = ()
+    is_test_network: bool = False
+
+    @property
+    def addresses(self) -> dict[str, Sequence[Address]]:
+        """Where to listen, by protocol, in the order of a run's ports."""
+        return {"mqtt": self.mqtt, "fabric": self.fabric, "orderer": self.orderer, "ca": self.ca}
+
+    @property
+    def wants_fabric(self) -> bool:
+        """Whether an option asks for ports to a ledger."""
+        return bool(self.fabric or self.orderer or self.ca or self.is_test_network)
 
     def check(self) -> None:
         """Refuses what is not on loopback, before any socket is made. @throws ValueError"""
-        for flag, addresses in (("--mqtt", self.mqtt), ("--fabric", self.fabric), ("--broker", [self.broker])):
-            for address in filter(None, addresses):
+        for name, addresses in {**self.addresses, "broker": [self.broker] if self.broker else []}.items():
+            for address in addresses:
                 if not address.is_loopback and not self.allows_remote:
-                    raise ValueError(f"{flag}: expected an address on loopback such as {LOOPBACK}, or {ALLOW}, "
+                    raise ValueError(f"--{name}: expected an address on loopback such as {LOOPBACK}, or {ALLOW}, "
                                      f"got '{address}'")
 
     def section(self) -> str:
         """The section `serve` as YAML, where the scenario does not say otherwise."""
         return json.dumps({"serve": {
             **({"mqtt": [{"node": f"guest{number + 1}"} for number in range(len(self.mqtt))]} if self.mqtt else {}),
-            **({"fabric": [{"node": "guest1"}]} if self.fabric else {}),
+            **({"fabric": [{"node": "guest1"}]} if self.wants_fabric else {}),
             **({"realBroker": True} if self.broker else {})}})
 
 
@@ -84,9 +101,11 @@ def choose_point(scenario: _core.Scenario, wishes: Wishes) -> _core.Scenario:
         raise ValueError("--broker: expected HOST:PORT, as the scenario has serve.realBroker")
     for protocol, is_there in (("mqtt", point.has("mqtt") or not point.has("fabric")), ("fabric", point.has("fabric"))):
         is_usual = is_there and not (section["mqtt"] or section["fabric"] or wishes.broker)
-        is_wanted = getattr(wishes, protocol) or is_usual
+        is_wanted = (wishes.mqtt if protocol == "mqtt" else wishes.wants_fabric) or is_usual
         if is_wanted and not section[protocol]:
             point.set(f"serve.{protocol}", "[{node: guest1}]", f"--{protocol}")
+    if wishes.is_test_network:
+        point.set("network.transport", "tls", "--test-network")
     return point
 
 
@@ -106,8 +125,8 @@ def serve(point: _core.Scenario, wishes: Wishes, out: Path, replace: bool, trace
     """
     traces.check(point)
     with contextlib.ExitStack() as stack:
-        listeners = {protocol: [stack.enter_context(_listen(f"--{protocol}", address))
-                                for address in getattr(wishes, protocol)] for protocol in ("mqtt", "fabric")}
+        listeners = {protocol: [stack.enter_context(_listen(f"--{protocol}", address)) for address in addresses]
+                     for protocol, addresses in wishes.addresses.items()}
         _check_broker(wishes.broker)
         is_new = not out.exists()
         stack.enter_context(sweeps.locked(out))
@@ -133,6 +152,8 @@ def serve(point: _core.Scenario, wishes: Wishes, out: Path, replace: bool, trace
         with contextlib.closing(sockets):
             serving = Serving(session.run, ports, sockets, wishes.speed, Limits(
                 _core.seconds(point.get("serve.maxLag")) or 0.0, _core.size(point.get("serve.maxMemory")) or 0), out)
+            if any(port["protocol"] == "fabric" for port, _ in opened):  # discovery names them, also in a replay
+                sockets.feed(Kind.PORTS, 0, b" ".join(b"%d" % listener.getsockname()[1] for _, listener in opened))
             status = Status(session.run, serving, sockets)
             with _stopped_by_signals(serving), contextlib.closing(status):
                 _announce([port for port, _ in opened], wishes.broker, out)
@@ -188,22 +209,28 @@ def _begin(point: _core.Scenario, out: Path, replace: bool, traces: Traces) -> s
 
 def _open_ports(described: Sequence[Mapping[str, str]], named: Mapping[str, Sequence[socket.socket]], wishes: Wishes,
                 stack: contextlib.ExitStack) -> list[tuple[serve_files.Port, socket.socket]]:
-    """Gives each port of the scenario a listener: the next that the command line names, or else a free one.
+    """Gives each port of the scenario a listener: the next that the command line names, or else one of our choice.
 
-    If it names none at all, the first of each protocol is the usual one.
+    That is the test network's port if it is asked for, the usual one for the first broker and the first peer if the
+    command line names no port for them at all, and otherwise a free one.
     """
     opened: list[tuple[serve_files.Port, socket.socket]] = []
     for protocol, listeners in named.items():
         ports = [port for port in described if port["protocol"] == protocol]
         if len(listeners) > len(ports):
-            raise ValueError(f"--{protocol}: expected no more ports than the {len(ports)} of serve.{protocol}, "
+            servers = {"orderer": "the orderers", "ca": "the organizations"}.get(protocol, f"serve.{protocol}")
+            raise ValueError(f"--{protocol}: expected no more ports than the {len(ports)} of {servers}, "
                              f"got {len(listeners)}")
+        model = listeners or (named["fabric"] if protocol != "mqtt" else ())  # whose host the others share
+        fixed = dict(TEST_NETWORK.get(protocol, {})) if wishes.is_test_network else {}
         for number, (port, listener) in enumerate(itertools.zip_longest(ports, listeners)):
+            chosen = fixed.pop(port.get("domain", ""), 0)
             if not listener:
-                usual = USUAL_PORTS.get(protocol + "s" * (port["tls"] == "true"), USUAL_PORTS[protocol])
-                is_usual = number == 0 and not (wishes.mqtt or wishes.fabric)
-                address = Address(listeners[0].getsockname()[0] if listeners else LOOPBACK, usual if is_usual else 0)
-                listener = stack.enter_context(_listen(f"--{protocol}", address))
+                flag = "--test-network" if chosen else f"--{protocol}"
+                if number == 0 and not (chosen or wishes.mqtt or wishes.fabric):
+                    chosen = USUAL_PORTS.get(protocol + "s" * (port["tls"] == "true"), USUAL_PORTS.get(protocol, 0))
+                address = Address(model[0].getsockname()[0] if model else LOOPBACK, chosen)
+                listener = stack.enter_context(_listen(flag, address))
             opened.append(({**port, "address": str(Address(*listener.getsockname()[:2]))}, listener))
     return opened
 

@@ -12,7 +12,9 @@ from typing import Any, Mapping, Sequence
 from .serve_address import LOOPBACK, Address
 
 FOLDER = "connect"  # in that of the results
-ANY_HOST = {"0.0.0.0": LOOPBACK, "::": "::1"}  # by which this machine reaches what listens everywhere
+# By which programs on this machine reach a listener. With localhost, an SDK recognizes the nodes of its profile in the
+# answers of discovery.
+LOCAL_HOSTS = {LOOPBACK: "localhost", "0.0.0.0": "localhost", "::": "::1"}
 
 Port = Mapping[str, str]  # as `_core.Ports.describe` has it, with its `address`
 
@@ -23,7 +25,9 @@ def write(folder: Path, ports: Sequence[Port], credentials: Mapping[str, str]) -
     peers = [port for port in ports if port["protocol"] == "fabric"]
     organizations = {port["organization"]: port for port in reversed(peers)}
     for name, first in organizations.items():
-        files[_profile_path(first)] = _json(_connection_profile(name, peers, credentials))
+        profile = _json(_connection_profile(name, ports, credentials))
+        files[_profile_path(first)] = files[_profile_path(first).removesuffix("json") + "yaml"] = profile
+        files |= _wallet(first, credentials)
     if peers:
         files["caliper-network.json"] = _json(_caliper_network(folder.absolute(), peers, credentials))
     files["ports.json"] = _json([{key: port[key] for key in ("protocol", "address", "node", "server")}
@@ -45,29 +49,68 @@ def _profile_path(peer: Port) -> str:
     return f"{_organization_path(peer)}/connection-{peer['domain'].partition('.')[0]}.json"
 
 
-def _connection_profile(name: str, peers: Sequence[Port], credentials: Mapping[str, str]) -> dict[str, Any]:
-    """Fabric's common connection profile for the clients of an organisation. A peer has its first port there."""
-    first = {peer["host"]: peer for peer in reversed(peers)}
-    served = {host: first[host] for host in dict.fromkeys(peer["host"] for peer in peers)}
+def _first_ports(ports: Sequence[Port], protocol: str) -> dict[str, Port]:
+    """The first port to each server of a protocol, by the server's host name."""
+    first: dict[str, Port] = {}
+    for port in ports:
+        if port["protocol"] == protocol:
+            first.setdefault(port["host"], port)
+    return first
+
+
+def _connection_profile(name: str, ports: Sequence[Port], credentials: Mapping[str, str]) -> dict[str, Any]:
+    """Fabric's common connection profile for the clients of an organisation. It suffices without discovery."""
+    peers, orderers, authorities = (_first_ports(ports, protocol) for protocol in ("fabric", "orderer", "ca"))
     organizations: dict[str, Any] = {}
     channels: dict[str, Any] = {}
-    for host, peer in served.items():
+    for host, peer in peers.items():
         organizations.setdefault(peer["organization"], {"mspid": peer["msp"], "peers": []})["peers"].append(host)
         for channel in peer["channels"].split():
-            channels.setdefault(channel, {"peers": {}})["peers"][host] = {}
+            channels.setdefault(channel, {"orderers": [port["name"] for port in orderers.values()], "peers": {}})
+            channels[channel]["peers"][host] = {}
+    for host, authority in authorities.items():
+        organizations[authority["organization"]]["certificateAuthorities"] = [host]
+    aliases = {peer["name"]: peer for peer in peers.values() if peer["organization"] == name}  # with its peer0
     return {"name": f"iot-ledger-{name}", "version": "1.0.0", "client": {"organization": name},
             "organizations": organizations, "channels": channels,
-            "peers": {host: _peer(peer, credentials) for host, peer in served.items()}}
+            "peers": {host: _node(host, peer, credentials) for host, peer in (peers | aliases).items()},
+            "orderers": {port["name"]: _node(port["name"], port, credentials) for port in orderers.values()},
+            "certificateAuthorities": {host: _authority(port, credentials) for host, port in authorities.items()}}
 
 
-def _peer(peer: Port, credentials: Mapping[str, str]) -> dict[str, Any]:
-    address = Address.parse(peer["address"])
-    address = address._replace(host=ANY_HOST.get(address.host, address.host))
-    if peer["tls"] != "true":
-        return {"url": f"grpc://{address}"}
-    return {"url": f"grpcs://{address}",
-            "tlsCACerts": {"pem": credentials[f"{_organization_path(peer)}/peers/{peer['host']}/tls/ca.crt"]},
-            "grpcOptions": {"ssl-target-name-override": peer["host"], "hostnameOverride": peer["host"]}}
+def _url(scheme: str, port: Port) -> str:
+    address = Address.parse(port["address"])
+    host = LOCAL_HOSTS.get(address.host, address.host)
+    return f"{scheme}{'s' * (port['tls'] == 'true')}://{address._replace(host=host)}"
+
+
+def _tls_root(port: Port, credentials: Mapping[str, str]) -> str:
+    kind = "orderer" if port["protocol"] == "orderer" else "peer"
+    return credentials[f"{kind}Organizations/{port['domain']}/tlsca/tlsca.{port['domain']}-cert.pem"]
+
+
+def _node(host: str, port: Port, credentials: Mapping[str, str]) -> dict[str, Any]:
+    if port["tls"] != "true":
+        return {"url": _url("grpc", port)}
+    return {"url": _url("grpc", port), "tlsCACerts": {"pem": _tls_root(port, credentials)},
+            "grpcOptions": {"ssl-target-name-override": host, "hostnameOverride": host}}
+
+
+def _authority(port: Port, credentials: Mapping[str, str]) -> dict[str, Any]:
+    return {"url": _url("http", port), "caName": port["caName"],
+            "tlsCACerts": {"pem": [_tls_root(port, credentials)] if port["tls"] == "true" else []},
+            "httpOptions": {"verify": False}}
+
+
+def _wallet(peer: Port, credentials: Mapping[str, str]) -> dict[str, str]:
+    """The users of a peer's organization as a file system wallet of fabric-network 2.2, by path."""
+    users = f"{_organization_path(peer)}/users/"
+    homes = [path.removesuffix("/keystore/priv_sk") for path in credentials
+             if path.startswith(users) and path.endswith("/keystore/priv_sk")]
+    return {f"wallet/{peer['domain'].partition('.')[0]}/{home.removeprefix(users).partition('@')[0]}.id": _json({
+        "credentials": {"certificate": credentials[f"{home}/signcerts/cert.pem"],
+                        "privateKey": credentials[f"{home}/keystore/priv_sk"]},
+        "mspId": peer["msp"], "type": "X.509", "version": 1}) for home in homes}
 
 
 def _caliper_network(folder: Path, peers: Sequence[Port], credentials: Mapping[str, str]) -> dict[str, Any]:

@@ -36,6 +36,7 @@ class Kind(enum.IntEnum):
     WARNING = 7
     STOP = 8
     CLOCK = 9
+    PORTS = 10
 
 
 @dataclass

@@ -8,6 +8,7 @@
 
 #include "ns3/pem-encoding.h"
 
+#include <algorithm>
 #include <initializer_list>
 #include <nlohmann/json.hpp>
 
@@ -32,6 +33,8 @@ GetReasonPhrase(uint32_t status)
 {
     switch (status) // RFC 9110, section 15
     {
+    case 200:
+        return "OK";
     case 201:
         return "Created";
     case 400:
@@ -42,6 +45,8 @@ GetReasonPhrase(uint32_t status)
         return "Forbidden";
     case 404:
         return "Not Found";
+    case 409:
+        return "Conflict";
     default:
         return "Internal Server Error";
     }
@@ -90,6 +95,48 @@ WriteCertificateText(const SharedBytes& certificate)
     return EncodeBase64(EncodePem(PEM_CERTIFICATE, certificate));
 }
 
+Json
+DescribeAuthority(const std::string& name, const SharedBytes& certificate)
+{
+    return {{"CAName", name},
+            {"CAChain", WriteCertificateText(certificate)},
+            {"IssuerPublicKey", EncodeBase64(std::string(IDEMIX_KEY, '\0'))},
+            {"IssuerRevocationPublicKey", EncodeBase64(std::string(IDEMIX_REVOCATION_KEY, '\0'))},
+            {"Version", ""}};
+}
+
+/// @return the body of @p request without what is nested deeper than any field of the API.
+Json
+ParseCaBody(const HttpMessage& request)
+{
+    const auto isKept = [](int depth, Json::parse_event_t, Json&) { return depth <= 4; };
+    return Json::parse(request.body, isKept, false);
+}
+
+/// @return whether @p object has the field @p name, and it is true.
+bool
+IsFlagSet(const Json& object, const char* name)
+{
+    return object.is_object() && object.contains(name) && object.at(name) == true;
+}
+
+/// @return the list @p name of @p object; null if there is none.
+const Json*
+FindList(const Json& object, const char* name)
+{
+    const bool isThere = object.is_object() && object.contains(name) && object.at(name).is_array();
+    return isThere ? &object.at(name) : nullptr;
+}
+
+/// @return the method and the target of @p request.
+std::pair<std::string, std::string>
+SplitRequestLine(const HttpMessage& request)
+{
+    const auto method = request.start.substr(0, request.start.find(' '));
+    const auto rest = request.start.substr(std::min(method.size() + 1, request.start.size()));
+    return {method, rest.substr(0, rest.find(' '))};
+}
+
 } // namespace
 
 SharedBytes
@@ -116,10 +163,122 @@ EncodeEnrollmentRequest(const std::string& server,
     return request.Encode();
 }
 
+std::string
+ReadCaOperation(const HttpMessage& request)
+{
+    constexpr std::string_view PREFIX = "/api/v1/";
+    const auto [method, target] = SplitRequestLine(request);
+    const auto path = target.substr(0, target.find('?'));
+    const std::size_t skipped = path.rfind(PREFIX, 0) == 0 ? PREFIX.size() : 1;
+    return method + " " + path.substr(std::min(skipped, path.size()));
+}
+
 bool
 IsEnrollmentRequest(const HttpMessage& request)
 {
-    return request.start == ENROLL;
+    return ReadCaOperation(request) == "POST enroll";
+}
+
+FabricCaOptions
+ReadCaOptions(const HttpMessage& request)
+{
+    const auto body = ParseCaBody(request);
+    FabricCaOptions options{FindText(body, {body.contains("CAName") ? "CAName" : "caname"}),
+                            FindText(body, {"profile"}),
+                            {}};
+    if (const auto* attributes = FindList(body, "attr_reqs"))
+    {
+        options.attributes.emplace();
+        for (const auto& attribute : *attributes)
+        {
+            (*options.attributes)[FindText(attribute, {"name"})] = IsFlagSet(attribute, "optional");
+        }
+    }
+    return options;
+}
+
+std::optional<FabricCaToken>
+ReadCaToken(const HttpMessage& request)
+{
+    const auto token = request.GetField("Authorization");
+    const auto dot = token.find('.');
+    const auto signer = token.substr(0, dot);
+    const auto certificate = ReadCertificateText(signer);
+    const auto signature =
+        dot == std::string::npos ? std::nullopt : DecodeBase64(token.substr(dot + 1));
+    if (certificate.IsEmpty() || !signature)
+    {
+        return std::nullopt;
+    }
+    const auto [method, target] = SplitRequestLine(request);
+    const auto data =
+        method + "." + EncodeBase64(target) + "." + EncodeBase64(request.body) + "." + signer;
+    return FabricCaToken{certificate, SharedBytes(data), *signature};
+}
+
+std::string
+ReadRegistration(const HttpMessage& request, std::string& id, FabricCaRegistration& registration)
+{
+    constexpr std::size_t LONGEST_NAME = 64; // [B] RFC 5280, appendix A.1: of a name and of a unit
+    const auto body = ParseCaBody(request);
+    id = FindText(body, {"id"});
+    if (id.empty() || id.size() > LONGEST_NAME)
+    {
+        return "Invalid request body: expected an id of 1 to 64 bytes";
+    }
+    registration.secret = FindText(body, {"secret"});
+    if (const auto type = FindText(body, {"type"}); !type.empty())
+    {
+        const auto role = FindFabricRole(type);
+        if (!role)
+        {
+            return "Invalid type '" + type + "': peers accept client, admin, peer and orderer";
+        }
+        registration.type = *role;
+    }
+    if (const auto affiliation = FindText(body, {"affiliation"}); !affiliation.empty())
+    {
+        registration.affiliation = affiliation == "." ? "" : affiliation;
+    }
+    for (const auto& unit : registration.GetUnits())
+    {
+        if (unit.empty() || unit.size() > LONGEST_NAME)
+        {
+            return "Invalid affiliation: expected parts of 1 to 64 bytes, separated by dots";
+        }
+    }
+    if (const auto most = body.find("max_enrollments");
+        most != body.end() && most->is_number_unsigned() && *most != 0)
+    {
+        registration.maxEnrollments =
+            static_cast<int32_t>(std::min<uint64_t>(most->get<uint64_t>(), INT32_MAX));
+    }
+    if (const auto* attributes = FindList(body, "attrs"))
+    {
+        for (const auto& attribute : *attributes)
+        {
+            const auto name = FindText(attribute, {"name"});
+            if (name.empty() || (attribute.contains("value") && !attribute.at("value").is_string()))
+            {
+                return "Invalid request body: expected a string as name and value of an attribute";
+            }
+            registration.attributes[name] = {FindText(attribute, {"value"}),
+                                             IsFlagSet(attribute, "ecert")};
+        }
+    }
+    return "";
+}
+
+SharedBytes
+EncodeRegistrationAnswer(const std::string& secret)
+{
+    return EncodeResponse(201, Json{{"secret", secret}}, "");
+}
+
+SharedBytes
+EncodeCaInformation(const std::string& authorityName, const SharedBytes& authority)
+{
+    return EncodeResponse(200, DescribeAuthority(authorityName, authority), "");
 }
 
 std::optional<EnrollmentCredentials>
@@ -141,7 +300,7 @@ ReadCredentials(const HttpMessage& request)
 std::optional<SharedBytes>
 ReadCertificateRequest(const HttpMessage& request)
 {
-    const auto body = Json::parse(request.body, nullptr, false);
+    const auto body = ParseCaBody(request);
     return DecodePem(PEM_CERTIFICATE_REQUEST, FindText(body, {"certificate_request"}));
 }
 
@@ -150,13 +309,8 @@ EncodeEnrollmentAnswer(const SharedBytes& certificate,
                        const std::string& authorityName,
                        const SharedBytes& authority)
 {
-    const Json information{
-        {"CAName", authorityName},
-        {"CAChain", WriteCertificateText(authority)},
-        {"IssuerPublicKey", EncodeBase64(std::string(IDEMIX_KEY, '\0'))},
-        {"IssuerRevocationPublicKey", EncodeBase64(std::string(IDEMIX_REVOCATION_KEY, '\0'))},
-        {"Version", ""}};
-    const Json result{{"Cert", WriteCertificateText(certificate)}, {"ServerInfo", information}};
+    const Json result{{"Cert", WriteCertificateText(certificate)},
+                      {"ServerInfo", DescribeAuthority(authorityName, authority)}};
     return EncodeResponse(201, result, "");
 }
 

@@ -11,6 +11,7 @@
 #include "ns3/http-message.h"
 #include "ns3/shared-bytes.h"
 
+#include <map>
 #include <optional>
 #include <string>
 
@@ -46,7 +47,45 @@ SharedBytes EncodeEnrollmentRequest(const std::string& server,
                                     const EnrollmentCredentials& credentials,
                                     const SharedBytes& certificateRequest);
 
+/// @return what @p request asks for, such as "POST enroll": its method, and its path without the
+/// optional prefix /api/v1/ and without a query.
+std::string ReadCaOperation(const HttpMessage& request);
+
 bool IsEnrollmentRequest(const HttpMessage& request); //!< whether it is addressed to /enroll
+
+/// The parts of a request's body that several operations have.
+struct FabricCaOptions
+{
+    std::string caName;  //!< empty: the server's default
+    std::string profile; //!< of the certificate; empty: the default
+
+    /// The attributes wanted in the certificate, and whether each is optional; none: the default.
+    std::optional<std::map<std::string, bool>> attributes;
+};
+
+FabricCaOptions ReadCaOptions(const HttpMessage& request);
+
+/// The proof of an enrolled caller in the field Authorization (util/util.go, GenECDSAToken).
+struct FabricCaToken
+{
+    SharedBytes certificate; //!< DER
+    SharedBytes data;        //!< what is signed: method, path, body and certificate
+    SharedBytes signature;
+};
+
+std::optional<FabricCaToken> ReadCaToken(const HttpMessage& request); //!< empty: there is none
+
+/// Reads the body of a request to /register.
+/// @param registration has the defaults for type and affiliation, and gets what is asked for
+/// @return why the request is invalid; empty: it is valid
+std::string ReadRegistration(const HttpMessage& request,
+                             std::string& id,
+                             FabricCaRegistration& registration);
+
+SharedBytes EncodeRegistrationAnswer(const std::string& secret);
+
+/// @return the answer to /cainfo. The parameters are those of EncodeEnrollmentAnswer.
+SharedBytes EncodeCaInformation(const std::string& authorityName, const SharedBytes& authority);
 
 /// @return empty if @p request has no basic authentication.
 std::optional<EnrollmentCredentials> ReadCredentials(const HttpMessage& request);

@@ -6,10 +6,48 @@
 
 #include "fabric-ca-registry.h"
 
+#include <algorithm>
+#include <sstream>
+
 namespace ns3
 {
 namespace iotledger
 {
+
+namespace
+{
+
+/// @return whether the attribute @p list of @p registrar, with commas, has @p name or a prefix of
+/// it with an asterisk.
+bool
+IsListed(const FabricCaRegistration& registrar, const std::string& list, const std::string& name)
+{
+    const auto found = registrar.attributes.find(list);
+    std::istringstream items(found == registrar.attributes.end() ? "" : found->second.value);
+    for (std::string item; std::getline(items >> std::ws, item, ',');)
+    {
+        const bool isPrefix = !item.empty() && item.back() == '*';
+        if (isPrefix ? name.rfind(item.data(), 0, item.size() - 1) == 0 : name == item)
+        {
+            return true;
+        }
+    }
+    return false;
+}
+
+} // namespace
+
+std::vector<std::string>
+FabricCaRegistration::GetUnits() const
+{
+    std::vector<std::string> units{ToString(type)};
+    std::istringstream parts(affiliation);
+    for (std::string part; std::getline(parts, part, '.');)
+    {
+        units.push_back(part);
+    }
+    return units;
+}
 
 FabricCaError
 FabricCaError::Authentication(const std::string& reason)
@@ -20,7 +58,33 @@ FabricCaError::Authentication(const std::string& reason)
 bool
 FabricCaRegistry::Register(const std::string& id, const FabricCaRegistration& registration)
 {
-    return m_identities.emplace(id, Identity{registration}).second;
+    Identity identity{registration};
+    auto& attributes = identity.registration.attributes;
+    attributes["hf.EnrollmentID"] = {id, true};
+    attributes["hf.Type"] = {ToString(registration.type), true};
+    attributes["hf.Affiliation"] = {registration.affiliation, true};
+    return m_identities.emplace(id, identity).second;
+}
+
+const FabricCaRegistration*
+FabricCaRegistry::Find(const std::string& id) const
+{
+    const auto found = m_identities.find(id);
+    return found == m_identities.end() || found->second.isRevoked ? nullptr
+                                                                  : &found->second.registration;
+}
+
+bool
+FabricCaRegistry::MayRegister(const FabricCaRegistration& registrar,
+                              const FabricCaRegistration& wanted)
+{
+    const auto isAllowed = [&registrar](const auto& attribute) {
+        return IsListed(registrar, "hf.Registrar.Attributes", attribute.first);
+    };
+    return IsListed(registrar, "hf.Registrar.Roles", ToString(wanted.type)) &&
+           (registrar.affiliation.empty() ||
+            (wanted.affiliation + ".").rfind(registrar.affiliation + ".", 0) == 0) &&
+           std::all_of(wanted.attributes.begin(), wanted.attributes.end(), isAllowed);
 }
 
 FabricCaRegistry::Login

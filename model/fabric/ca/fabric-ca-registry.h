@@ -13,6 +13,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace ns3
 {
@@ -31,12 +32,24 @@ struct FabricCaError
     static FabricCaError Authentication(const std::string& reason);
 };
 
+/// The value of an attribute of an identity at a Fabric CA. @ingroup iot-ledger
+struct FabricCaAttribute
+{
+    std::string value;
+    bool isInCertificate{false}; //!< unless an enrollment asks for other attributes (ecert)
+};
+
 /// An identity that may enrol at a Fabric CA. @ingroup iot-ledger
 struct FabricCaRegistration
 {
     std::string secret;
     FabricRole type{FabricRole::CLIENT};
     int32_t maxEnrollments{-1}; //!< how often it may enrol; -1: any number of times
+    std::string affiliation{};  //!< such as "org1.department1"; empty: the root
+    std::map<std::string, FabricCaAttribute> attributes{}; //!< by name
+
+    /// @return the organizational units of its certificates: its type, and its affiliation's parts.
+    std::vector<std::string> GetUnits() const;
 };
 
 /**
@@ -70,6 +83,16 @@ class FabricCaRegistry
     bool Revoke(const std::string& id);
 
     FabricRole GetType(const std::string& id) const; //!< @param id that is registered
+
+    /// @return the identity with the attributes that the server adds: hf.EnrollmentID, hf.Type and
+    /// hf.Affiliation; null if it is unknown or revoked
+    const FabricCaRegistration* Find(const std::string& id) const;
+
+    /// @return whether @p registrar may register @p wanted, by its affiliation, hf.Registrar.Roles
+    /// and hf.Registrar.Attributes (lib/serverregister.go, canRegister). Left out: that it may pass
+    /// on only those values of hf.* attributes that it has itself.
+    static bool MayRegister(const FabricCaRegistration& registrar,
+                            const FabricCaRegistration& wanted);
 
   private:
     struct Identity

@@ -9,11 +9,13 @@
 #include "enrollment-message.h"
 
 #include "ns3/abort.h"
+#include "ns3/certificate-fields.h"
 #include "ns3/certificate-request.h"
 #include "ns3/cost-attribute.h"
 #include "ns3/default-epoch.h"
 #include "ns3/fabric-organization.h"
 #include "ns3/integer.h"
+#include "ns3/random-bytes.h"
 #include "ns3/simulator.h"
 #include "ns3/uinteger.h"
 
@@ -171,45 +173,128 @@ void
 FabricCaServer::Serve(uint64_t connection, const SharedBytes& message)
 {
     const auto request = HttpMessage::Decode(message);
-    const auto outcome = Enroll(request.value_or(HttpMessage()));
+    const auto outcome = Answer(request.value_or(HttpMessage()));
     m_environment.process->Submit(outcome.cost, m_life.Bind([this, connection, outcome] {
-        const auto& [id, error, certificate, cost] = outcome;
-        m_answered(id, error ? error->status : 201, error ? error->reason : "");
+        const auto& [id, error, answer, cost, status] = outcome;
+        m_answered(id, error ? error->status : status, error ? error->reason : "");
         const auto channel = m_connections.find(connection);
         if (channel != m_connections.end())
         {
-            channel->second->Send(error ? EncodeEnrollmentRefusal(*error)
-                                        : EncodeEnrollmentAnswer(certificate,
-                                                                 m_environment.name,
-                                                                 m_organization->GetRoot()));
+            channel->second->Send(error ? EncodeEnrollmentRefusal(*error) : answer);
         }
     }));
 }
 
 FabricCaServer::Outcome
-FabricCaServer::Enroll(const HttpMessage& request)
+FabricCaServer::Answer(const HttpMessage& request)
 {
     const auto refuse = [](const FabricCaError& error) { return Outcome{"", error, {}, Time(0)}; };
-    if (!IsEnrollmentRequest(request))
+    const auto operation = ReadCaOperation(request);
+    const bool isInformation = operation == "GET cainfo" || operation == "POST cainfo";
+    const bool isEnrollment = IsEnrollmentRequest(request);
+    const bool isRegistration = operation == "POST register";
+    if (!isInformation && !isEnrollment && !isRegistration && operation != "POST reenroll")
     {
         return refuse({404, 0, "404 page not found", request.start});
+    }
+    if (const auto name = ReadCaOptions(request).caName;
+        !name.empty() && name != m_environment.name)
+    {
+        const auto message = "CA '" + name + "' does not exist";
+        return refuse({404, 19, message, message});
+    }
+    if (isInformation)
+    {
+        const auto answer = EncodeCaInformation(m_environment.name, m_organization->GetRoot());
+        return {"", std::nullopt, answer, Time(0), 200};
     }
     if (request.GetField("Authorization").empty())
     {
         return refuse({401, 2, "No authorization header", "No authorization header"});
     }
+    auto outcome = isEnrollment ? CheckSecret(request) : CheckToken(request);
+    if (!outcome.error)
+    {
+        isRegistration ? Admit(request, outcome) : Certify(request, outcome);
+    }
+    if (!outcome.error && isEnrollment)
+    {
+        m_registry.CompleteLogin(outcome.id);
+    }
+    return outcome;
+}
+
+FabricCaServer::Outcome
+FabricCaServer::CheckSecret(const HttpMessage& request)
+{
     const auto credentials = ReadCredentials(request);
     if (!credentials)
     {
-        return refuse(FabricCaError::Authentication("No user/pass in authorization header"));
+        return {"",
+                FabricCaError::Authentication("No user/pass in authorization header"),
+                {},
+                Time(0)};
     }
     const auto login = m_registry.TryLogin(credentials->id, credentials->secret);
-    Outcome outcome{credentials->id, login.error, {}, login.hasCompared ? m_checkSecret : Time(0)};
-    if (!login.error)
+    return {credentials->id, login.error, {}, login.hasCompared ? m_checkSecret : Time(0)};
+}
+
+FabricCaServer::Outcome
+FabricCaServer::CheckToken(const HttpMessage& request)
+{
+    Outcome outcome{"",
+                    FabricCaError::Authentication("Invalid token in authorization header"),
+                    {},
+                    Time(0)};
+    const auto token = ReadCaToken(request);
+    const auto fields = token ? ReadCertificate(token->certificate) : std::nullopt;
+    if (!fields)
     {
-        Certify(request, outcome);
+        return outcome;
+    }
+    auto& crypto = *m_environment.crypto;
+    const auto issued = crypto.X509Verify(token->certificate, m_organization->GetRoot(), GetTime());
+    const auto proved = crypto.EcdsaVerify(fields->publicKey, token->data, token->signature);
+    outcome.cost = issued.cost + proved.cost;
+    if (issued.value && proved.value && m_registry.Find(fields->commonName))
+    {
+        outcome.id = fields->commonName;
+        outcome.error.reset();
     }
     return outcome;
+}
+
+void
+FabricCaServer::Admit(const HttpMessage& request, Outcome& outcome)
+{
+    constexpr std::size_t SECRET_SIZE = 6; // [B] 12 characters, as lib/serverregister.go has
+    const auto& registrar = *m_registry.Find(outcome.id);
+    FabricCaRegistration wanted{"", registrar.type, -1, registrar.affiliation};
+    std::string id;
+    if (const auto error = ReadRegistration(request, id, wanted); !error.empty())
+    {
+        outcome.error = FabricCaError{400, 5, error, error};
+        return;
+    }
+    if (!FabricCaRegistry::MayRegister(registrar, wanted))
+    {
+        outcome.error =
+            FabricCaError{403, 71, "Authorization failure", outcome.id + " may not register " + id};
+        return;
+    }
+    if (wanted.secret.empty())
+    {
+        wanted.secret =
+            SharedBytes(m_environment.crypto->GetRandomBytes().Take(SECRET_SIZE)).ToHex();
+    }
+    if (!m_registry.Register(id, wanted))
+    {
+        const auto message = "Identity '" + id + "' is already registered";
+        outcome.error = FabricCaError{409, 74, message, message};
+        return;
+    }
+    outcome.cost += m_checkSecret; // bcrypt takes as long to make a hash as to compare one
+    outcome.answer = EncodeRegistrationAnswer(wanted.secret);
 }
 
 void
@@ -236,12 +321,38 @@ FabricCaServer::Certify(const HttpMessage& request, Outcome& outcome)
         refuse(403, 77, "The CSR subject common name must equal the enrollment ID");
         return;
     }
-    outcome.certificate = m_organization->Certify(*read.value,
-                                                  m_registry.GetType(outcome.id),
-                                                  GetTime() + m_expiry.ToInteger(Time::S));
-    outcome.cost += DrawSigningCost(outcome.certificate.GetSize());
-    m_certificates[outcome.id].push_back(outcome.certificate);
-    m_registry.CompleteLogin(outcome.id);
+    const auto options = ReadCaOptions(request);
+    if (!options.profile.empty())
+    {
+        refuse(400, 0, "The signing profile '" + options.profile + "' is not simulated");
+        return;
+    }
+    const auto& identity = *m_registry.Find(outcome.id);
+    std::map<std::string, std::string> attributes;
+    for (const auto& [name, attribute] : identity.attributes)
+    {
+        if (options.attributes ? options.attributes->count(name) > 0 : attribute.isInCertificate)
+        {
+            attributes[name] = attribute.value;
+        }
+    }
+    const auto wanted = options.attributes.value_or(std::map<std::string, bool>());
+    for (const auto& [name, isOptional] : wanted)
+    {
+        if (!isOptional && attributes.count(name) == 0)
+        {
+            refuse(500, 0, "The following required attributes are missing: [" + name + "]");
+            return;
+        }
+    }
+    const auto certificate = m_organization->Certify(*read.value,
+                                                     identity.GetUnits(),
+                                                     attributes,
+                                                     GetTime() + m_expiry.ToInteger(Time::S));
+    outcome.cost += DrawSigningCost(certificate.GetSize());
+    outcome.answer =
+        EncodeEnrollmentAnswer(certificate, m_environment.name, m_organization->GetRoot());
+    m_certificates[outcome.id].push_back(certificate);
 }
 
 Time

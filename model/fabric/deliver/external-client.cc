@@ -24,9 +24,10 @@ ExternalClient::GetTypeId()
     return tid;
 }
 
-ExternalClient::ExternalClient(const SharedBytes& certificate, Clock clock)
+ExternalClient::ExternalClient(const SharedBytes& certificate, Clock clock, Addresses addresses)
     : m_certificateHash(certificate.IsEmpty() ? "" : Sha256({certificate.ToString()})),
-      m_clock(std::move(clock))
+      m_clock(std::move(clock)),
+      m_addresses(std::move(addresses))
 {
 }
 
@@ -47,6 +48,12 @@ std::optional<Time>
 ExternalClient::GetClock() const
 {
     return m_clock();
+}
+
+const ExternalClient::Addresses&
+ExternalClient::GetAddresses() const
+{
+    return m_addresses;
 }
 
 } // namespace iotledger

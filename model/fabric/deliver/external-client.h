@@ -13,6 +13,7 @@
 #include "ns3/shared-bytes.h"
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 
@@ -35,10 +36,15 @@ class ExternalClient : public Object
     /// @return the real time since 1970-01-01 UTC; none if it is not known
     using Clock = std::function<std::optional<Time>()>;
 
+    /// Where a real program reaches peers and orderers, such as "peer0.org1.example.com:7051", by
+    /// their simulated endpoints, such as "peer1.org1:7051".
+    using Addresses = std::map<std::string, std::string>;
+
     static TypeId GetTypeId();
 
     /// @param certificate that the client has shown in mutual TLS (DER); empty: there is none
-    ExternalClient(const SharedBytes& certificate, Clock clock);
+    /// @param addresses see GetAddresses
+    ExternalClient(const SharedBytes& certificate, Clock clock, Addresses addresses = {});
 
     /// @return the client of an open call; null if it is a simulated one
     static Ptr<ExternalClient> Find(const GrpcStream& stream);
@@ -48,9 +54,14 @@ class ExternalClient : public Object
 
     std::optional<Time> GetClock() const;
 
+    /// @return the addresses of those nodes that have a port. It is empty in the replay of a
+    /// recording before version 3, whose programs got the same answers as simulated clients.
+    const Addresses& GetAddresses() const;
+
   private:
     std::string m_certificateHash; //!< SHA-256; empty without mutual TLS
     Clock m_clock;
+    Addresses m_addresses;
 };
 
 } // namespace iotledger

@@ -145,19 +145,26 @@ CryptogenAuthority::Issue(const Leaf& leaf)
 
 SharedBytes
 CryptogenAuthority::Certify(const CertificateRequest& request,
-                            const std::string& unit,
+                            const std::vector<std::string>& units,
+                            const std::map<std::string, std::string>& attributes,
                             int64_t notAfter)
 {
-    const auto attributes = MakeAttributeExtension(
-        {{"hf.Affiliation", ""}, {"hf.EnrollmentID", request.commonName}, {"hf.Type", unit}});
-    const CertificateForm form{{MakeAttribute("OU", unit), MakeAttribute("CN", request.commonName)},
-                               m_notBefore,
-                               std::min(notAfter, m_notBefore + LIFETIME),
-                               {{"keyUsage", "critical,digitalSignature"},
-                                {"basicConstraints", "critical,CA:FALSE"},
-                                {"subjectKeyIdentifier", "hash"},
-                                {"authorityKeyIdentifier", "keyid:always"},
-                                {attributes.first, attributes.second}}};
+    CertificateForm form{{},
+                         m_notBefore,
+                         std::min(notAfter, m_notBefore + LIFETIME),
+                         {{"keyUsage", "critical,digitalSignature"},
+                          {"basicConstraints", "critical,CA:FALSE"},
+                          {"subjectKeyIdentifier", "hash"},
+                          {"authorityKeyIdentifier", "keyid:always"}}};
+    for (const auto& unit : units)
+    {
+        form.subject.push_back(MakeAttribute("OU", unit));
+    }
+    form.subject.push_back(MakeAttribute("CN", request.commonName));
+    if (!attributes.empty())
+    {
+        form.extensions.emplace_back(MakeAttributeExtension(attributes));
+    }
     const auto key = DecodePublicKey(request.publicKey, EC_KEY);
     NS_ABORT_MSG_IF(!key, "a certificate needs a key on P-256");
     return EncodeCertificate(m_maker.Make(form, key.get(), &m_self).get());

@@ -31,7 +31,7 @@ struct CertificateRequest;
  * set each, where Go puts them into one.
  *
  * Source: Hyperledger Fabric v2.4.3, internal/cryptogen/ca/ca.go; Fabric CA v1.5.9,
- * lib/serverenroll.go. Left out: Fabric CA's serial numbers of 20 B, and affiliations.
+ * lib/serverenroll.go. Left out: Fabric CA's serial numbers of 20 B.
  */
 class CryptogenAuthority
 {
@@ -58,9 +58,12 @@ class CryptogenAuthority
     CertifiedKey Issue(const Leaf& leaf);
 
     /// @return a certificate in DER for the key and the name in @p request
-    /// @param unit type of the identity @param notAfter [s], unless the authority ends before
+    /// @param units the type of the identity, then the parts of its affiliation
+    /// @param attributes which a chaincode may learn of its caller
+    /// @param notAfter [s], unless the authority ends before
     SharedBytes Certify(const CertificateRequest& request,
-                        const std::string& unit,
+                        const std::vector<std::string>& units,
+                        const std::map<std::string, std::string>& attributes,
                         int64_t notAfter);
 
     SharedBytes GetRoot() const; //!< the authority's own certificate, in DER

@@ -9,6 +9,7 @@
 #include "cryptogen-authority.h"
 
 #include "ns3/abort.h"
+#include "ns3/certificate-request.h"
 
 #include <utility>
 
@@ -118,7 +119,21 @@ FabricOrganization::MakeSigner(CertifiedKey key, Ptr<Crypto> crypto) const
 SharedBytes
 FabricOrganization::Certify(const CertificateRequest& request, FabricRole role, int64_t notAfter)
 {
-    return m_authority->Certify(request, ToString(role), notAfter);
+    const auto type = ToString(role);
+    return Certify(
+        request,
+        {type},
+        {{"hf.Affiliation", ""}, {"hf.EnrollmentID", request.commonName}, {"hf.Type", type}},
+        notAfter);
+}
+
+SharedBytes
+FabricOrganization::Certify(const CertificateRequest& request,
+                            const std::vector<std::string>& units,
+                            const std::map<std::string, std::string>& attributes,
+                            int64_t notAfter)
+{
+    return m_authority->Certify(request, units, attributes, notAfter);
 }
 
 CertifiedKey

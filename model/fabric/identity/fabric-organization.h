@@ -78,6 +78,13 @@ class FabricOrganization
     /// @param notAfter [s] since 1970-01-01 UTC, until which it is valid at most
     SharedBytes Certify(const CertificateRequest& request, FabricRole role, int64_t notAfter);
 
+    /// Likewise. @param units the role, then the parts of the affiliation @param attributes all
+    /// that the certificate has
+    SharedBytes Certify(const CertificateRequest& request,
+                        const std::vector<std::string>& units,
+                        const std::map<std::string, std::string>& attributes,
+                        int64_t notAfter);
+
     /// @return a TLS key with a certificate for the node or user @p name (without the domain). The
     /// certificate of a node names its host.
     /// @param moreHosts further DNS names and addresses of a node

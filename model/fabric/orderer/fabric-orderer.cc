@@ -13,6 +13,7 @@
 #include "ns3/channel-policies.h"
 #include "ns3/default-epoch.h"
 #include "ns3/deliver-session.h"
+#include "ns3/external-client.h"
 #include "ns3/fabric-message.h"
 #include "ns3/grpc-server.h"
 #include "ns3/grpc-stream.h"
@@ -486,6 +487,11 @@ FabricOrderer::ServeDeliver(Ptr<GrpcStream> stream)
 void
 FabricOrderer::ServeStep(Ptr<GrpcStream> stream)
 {
+    if (ExternalClient::Find(*stream)) // no real program has the TLS certificate of a consenter
+    {
+        stream->End({GrpcCode::UNAUTHENTICATED, "only consenters may call orderer.Cluster"});
+        return;
+    }
     stream->SetMessageCallback(
         [this, stream](const SharedBytes& request) { HandleStep(stream, request); });
     stream->SetCloseSendCallback([stream] { stream->End({GrpcCode::OK, ""}); });

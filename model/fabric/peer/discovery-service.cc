@@ -9,6 +9,7 @@
 #include "gateway-endorsement.h"
 #include "peer-channel.h"
 #include "peer-runtime.h"
+#include "served-discovery.h"
 
 #include "ns3/external-client.h"
 #include "ns3/fabric-message.h"
@@ -174,6 +175,10 @@ DiscoveryService::Discover(const SharedBytes& bytes, const std::shared_ptr<Serve
         }
         *response.add_results() =
             areAllowed[query.channel()] ? Answer(query) : Refuse("access denied");
+        if (client && !client->GetAddresses().empty())
+        {
+            UseServedAddresses(*response.mutable_results()->rbegin(), client->GetAddresses());
+        }
     }
     m_runtime.Run(cost, [call, answer = EncodeMessage(response)] { call->Reply(answer); });
 }

@@ -8,6 +8,7 @@
 
 #include "fabric-rwset.pb.h"
 #include "key-policy-interest.h"
+#include "ledger-querier.h"
 #include "peer-channel.h"
 #include "peer-runtime.h"
 
@@ -153,7 +154,7 @@ Endorser::Check(const JobPtr& job)
         }
         job->channel->lock.LockForReading([this, job] {
             job->isLocked = true;
-            Simulate(job);
+            job->unpacked.chaincode == QSCC ? Query(job) : Simulate(job);
         });
     });
 }
@@ -176,7 +177,7 @@ Endorser::Admit(Job& job, Time& cost) const
     {
         return "duplicate transaction found [" + up.GetTransactionId() + "]";
     }
-    if (!job.channel->IsAllowed(verdict.identity, RESOURCE))
+    if (up.chaincode != QSCC && !job.channel->IsAllowed(verdict.identity, RESOURCE))
     {
         return job.channel->DescribeRefusal(RESOURCE);
     }
@@ -229,6 +230,22 @@ Endorser::Simulate(const JobPtr& job)
         AwaitTimeout();
     }
     Exchange(job);
+}
+
+void
+Endorser::Query(const JobPtr& job)
+{
+    const auto& arguments = job->unpacked.input.args();
+    Time cost = m_runtime.costs.simulate;
+    job->execution = m_executions++;
+    job->result = QueryLedger(m_runtime,
+                              m_channels,
+                              {arguments.begin(), arguments.end()},
+                              {ToBytes(job->unpacked.signatureHeader.creator()),
+                               ToBytes(job->proposal.proposal_bytes()),
+                               ToBytes(job->proposal.signature())},
+                              cost);
+    m_runtime.Run(cost, [this, job] { Endorse(job); });
 }
 
 void

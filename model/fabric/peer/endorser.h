@@ -66,6 +66,7 @@ class Endorser
     void Check(const JobPtr& job);
     std::string Admit(Job& job, Time& cost) const; //!< @return why not, or empty
     void Simulate(const JobPtr& job);
+    void Query(const JobPtr& job); //!< executes qscc, in the peer's own process
     /// Charges for one message to the chaincode and one back.
     void Exchange(const JobPtr& job);
     /// Sets the timer to the timeout of the call that has been running longest.

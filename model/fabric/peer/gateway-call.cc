@@ -6,6 +6,10 @@
 
 #include "gateway-call.h"
 
+#include "ns3/external-client.h"
+#include "ns3/grpc-headers.h"
+#include "ns3/protobuf-coding.h"
+
 #include <utility>
 
 namespace ns3
@@ -96,11 +100,54 @@ ServedCall::Reply(const SharedBytes& message)
 void
 ServedCall::Fail(GrpcCode code, const std::string& message)
 {
+    Finish({code, message});
+}
+
+void
+ServedCall::AddDetail(const FabricEndpoint& node, const std::string& message)
+{
+    const auto client = m_isOpen ? ExternalClient::Find(*m_stream) : nullptr;
+    if (!client || client->GetAddresses().empty())
+    {
+        return;
+    }
+    const auto& addresses = client->GetAddresses();
+    const auto served = addresses.find(node.name);
+    ProtobufWriter detail; // the generated class rejects a message that is not UTF-8
+    detail.Bytes(1, SharedBytes(served == addresses.end() ? node.name : served->second));
+    m_details.push_back(
+        detail.Bytes(2, SharedBytes(node.mspId)).Bytes(3, SharedBytes(message)).Take());
+}
+
+void
+ServedCall::FailWithDetails(GrpcCode code, const std::string& summary, const std::string& message)
+{
+    constexpr uint64_t LARGEST = 60'000; // [B] nghttp2 sends no header block above 64 KiB
+    if (m_details.empty())
+    {
+        Fail(code, message);
+        return;
+    }
+    ProtobufWriter status; // google/rpc/status.proto
+    status.Number(1, static_cast<uint64_t>(code)).Bytes(2, SharedBytes(summary));
+    const SharedBytes type(std::string_view("type.googleapis.com/gateway.ErrorDetail"));
+    for (const auto& detail : m_details)
+    {
+        status.Bytes(3, ProtobufWriter().Bytes(1, type).Bytes(2, detail).Take()); // an Any
+    }
+    const auto details = status.Take().ToString();
+    const bool fits = EncodeGrpcMessage(summary).size() + details.size() * 4 / 3 <= LARGEST;
+    Finish(fits ? GrpcStatus{code, summary, details} : GrpcStatus{code, message});
+}
+
+void
+ServedCall::Finish(const GrpcStatus& status)
+{
     if (std::exchange(m_isOpen, false))
     {
         m_limit->Release();
         m_givenUp = nullptr;
-        std::exchange(m_stream, nullptr)->End({code, message});
+        std::exchange(m_stream, nullptr)->End(status);
     }
 }
 

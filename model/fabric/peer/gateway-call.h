@@ -7,12 +7,14 @@
 #ifndef GATEWAY_CALL_H
 #define GATEWAY_CALL_H
 
+#include "ns3/fabric-environment.h"
 #include "ns3/grpc-server.h"
 
 #include <cstdint>
 #include <functional>
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace ns3
 {
@@ -60,6 +62,18 @@ class ServedCall
 
     void Reply(const SharedBytes& message);
     void Fail(GrpcCode code, const std::string& message);
+
+    /// Notes the error of an endorser or orderer, for FailWithDetails.
+    void AddDetail(const FabricEndpoint& node, const std::string& message);
+
+    /**
+     * Ends the call with an error. A real program gets @p summary and an ErrorDetail for each call
+     * of AddDetail, as from Fabric (v3.1.4, internal/pkg/gateway/apiutils.go, newRpcError).
+     * @param message what it gets instead if there are no details or they exceed the size of a
+     * header block, and what simulated clients always get
+     */
+    void FailWithDetails(GrpcCode code, const std::string& summary, const std::string& message);
+
     bool IsOpen() const; //!< it is neither answered nor given up
     const GrpcStream& GetStream() const; //!< only while it is open
 
@@ -67,11 +81,13 @@ class ServedCall
     void SetGivenUpCallback(std::function<void()> givenUp);
 
   private:
+    void Finish(const GrpcStatus& status); //!< sends it
     void End(const GrpcStatus& status);
 
     Ptr<GrpcStream> m_stream;
     std::shared_ptr<ConcurrencyLimit> m_limit;
     std::function<void()> m_givenUp;
+    std::vector<SharedBytes> m_details; //!< each an ErrorDetail; only for real programs
     bool m_isOpen{true};
 };
 

@@ -129,6 +129,16 @@ void
 GatewayEndorsement::NoteError(uint32_t peer, const std::string& message)
 {
     m_errors += "; " + m_directory.GetPeerName(peer) + ": " + message;
+    if (m_call)
+    {
+        m_call->AddDetail(m_directory.GetEndpoint(peer), message);
+    }
+}
+
+void
+GatewayEndorsement::ReportErrorsTo(std::shared_ptr<ServedCall> call)
+{
+    m_call = std::move(call);
 }
 
 void

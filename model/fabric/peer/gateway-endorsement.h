@@ -7,6 +7,7 @@
 #ifndef GATEWAY_ENDORSEMENT_H
 #define GATEWAY_ENDORSEMENT_H
 
+#include "gateway-call.h"
 #include "peer-directory.h"
 
 #include "ns3/endorsement-plan.h"
@@ -49,6 +50,7 @@ class GatewayEndorsement : public std::enable_shared_from_this<GatewayEndorsemen
                        std::vector<std::string> organizations,
                        Done done);
 
+    void ReportErrorsTo(std::shared_ptr<ServedCall> call); //!< those of endorsers, as its details
     void Start();
 
   private:
@@ -71,6 +73,7 @@ class GatewayEndorsement : public std::enable_shared_from_this<GatewayEndorsemen
     std::optional<EndorsementPlan> m_plan;
     uint32_t m_waiting{0}; //!< answers of the current layout still to come
     std::string m_errors;
+    std::shared_ptr<ServedCall> m_call; //!< may be null
 };
 
 /// @return the layouts that meet all endorsement policies of @p interest, by MSP. Internal.

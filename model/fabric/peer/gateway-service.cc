@@ -143,7 +143,7 @@ GatewayService::Evaluate(const fabric::SignedProposal& proposal,
     m_directory.Process(
         peer,
         proposal,
-        [this, proposal, peers, call](const PeerDirectory::Answer& answer) {
+        [this, proposal, peer, peers, call](const PeerDirectory::Answer& answer) {
             if (answer.code == GrpcCode::OK)
             {
                 fabric::EvaluateResponse response;
@@ -153,17 +153,24 @@ GatewayService::Evaluate(const fabric::SignedProposal& proposal,
                     response.mutable_result()->set_payload(action->response().payload());
                 }
                 call->Reply(EncodeMessage(response));
+                return;
             }
-            else if (answer.isRetried && !peers.empty())
+            call->AddDetail(m_directory.GetEndpoint(peer), answer.message);
+            if (!answer.isRetried)
             {
-                Evaluate(proposal, peers, call);
+                const auto message = "evaluate call to endorser returned error: " + answer.message;
+                call->FailWithDetails(answer.code, message, message);
+            }
+            else if (peers.empty())
+            {
+                call->FailWithDetails(
+                    answer.code,
+                    "failed to evaluate transaction, see attached details for more info",
+                    "failed to evaluate transaction: " + answer.message);
             }
             else
             {
-                call->Fail(answer.code,
-                           (answer.isRetried ? "failed to evaluate transaction: "
-                                             : "evaluate call to endorser returned error: ") +
-                               answer.message);
+                Evaluate(proposal, peers, call);
             }
         });
 }
@@ -206,13 +213,15 @@ GatewayService::HandleEndorse(const SharedBytes& bytes, const Call& call)
         [call](const GrpcStatus& status, const SharedBytes& payload) {
             if (!status.IsOk())
             {
-                call->Fail(status.code, status.message);
+                const auto& message = status.message; // the endorsers' errors follow a semicolon
+                call->FailWithDetails(status.code, message.substr(0, message.find(';')), message);
                 return;
             }
             fabric::EndorseResponse response;
             response.mutable_prepared_transaction()->set_payload(payload.ToString());
             call->Reply(EncodeMessage(response));
         });
+    endorsement->ReportErrorsTo(call);
     m_runtime.Run(m_runtime.costs.gatewayEndorse, [endorsement] { endorsement->Start(); });
 }
 
@@ -255,13 +264,15 @@ GatewayService::Submit(const SharedBytes& envelope,
     }
     if (orderers.empty())
     {
-        call->Fail(GrpcCode::UNAVAILABLE, "no orderers could successfully process transaction");
+        const std::string message = "no orderers could successfully process transaction";
+        call->FailWithDetails(GrpcCode::UNAVAILABLE, message, message);
         return;
     }
     const bool triesAll = m_runtime.settings.release->triesAllOrderers;
     const auto stream =
         m_directory.Broadcast(orderers.front(),
                               triesAll ? m_runtime.settings.broadcastTimeout : Time());
+    const auto* orderer = &m_directory.GetOrderers()[orderers.front()];
     orderers.erase(orderers.begin());
     const auto tryNext = [this, envelope, orderers, call] { Submit(envelope, orderers, call); };
     stream->SetMessageCallback(
@@ -284,9 +295,10 @@ GatewayService::Submit(const SharedBytes& envelope,
                        "received unsuccessful response from orderer: " +
                            (triesAll ? "status=" + name + ", info=" + response.info() : name));
         }));
-    stream->SetEndedCallback(m_runtime.Guard([triesAll, tryNext, call](const GrpcStatus& status) {
+    stream->SetEndedCallback(m_runtime.Guard([=](const GrpcStatus& status) {
         if (triesAll || status.code == GrpcCode::UNAVAILABLE)
         {
+            call->AddDetail(*orderer, status.IsOk() ? "EOF" : status.message);
             tryNext();
             return;
         }

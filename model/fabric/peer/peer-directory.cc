@@ -6,6 +6,7 @@
 
 #include "peer-directory.h"
 
+#include "ledger-querier.h"
 #include "peer-channel.h"
 #include "peer-runtime.h"
 
@@ -64,7 +65,7 @@ std::map<std::string, std::vector<PeerDirectory::Candidate>>
 PeerDirectory::FindCandidates(const std::string& channel, const std::string& chaincode) const
 {
     const auto has = [&chaincode](const std::vector<std::string>& names) {
-        return std::find(names.begin(), names.end(), chaincode) != names.end();
+        return chaincode == QSCC || std::find(names.begin(), names.end(), chaincode) != names.end();
     };
     std::map<std::string, std::vector<Candidate>> candidates;
     const auto& own = m_channels.at(channel)->kept;
@@ -263,6 +264,12 @@ const std::string&
 PeerDirectory::GetPeerName(uint32_t peer) const
 {
     return m_peers[peer].endpoint.name;
+}
+
+const FabricEndpoint&
+PeerDirectory::GetEndpoint(uint32_t peer) const
+{
+    return m_peers[peer].endpoint;
 }
 
 const std::string&

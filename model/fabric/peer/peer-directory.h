@@ -78,6 +78,7 @@ class PeerDirectory
     Ptr<GrpcStream> Broadcast(uint32_t orderer, Time timeout);
 
     const std::string& GetPeerName(uint32_t peer) const;
+    const FabricEndpoint& GetEndpoint(uint32_t peer) const;
     const std::string& GetMsp() const; //!< of the own peer
 
   private:

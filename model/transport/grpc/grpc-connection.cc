@@ -8,6 +8,7 @@
 
 #include "ns3/cause-observer.h"
 #include "ns3/direct-simulator.h"
+#include "ns3/pem-encoding.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -739,18 +740,22 @@ GrpcConnection::SubmitStatus(GrpcStream& stream, const char* httpStatus)
 {
     const auto code = std::to_string(static_cast<int>(stream.m_status->code));
     const auto message = EncodeGrpcMessage(stream.m_status->message);
+    auto details = EncodeBase64(stream.m_status->details);
+    details.erase(details.find_last_not_of('=') + 1); // gRPC, doc/PROTOCOL-HTTP2.md: no padding
+    std::vector<Http2Header> headers{{"grpc-status", code}, {"grpc-message", message}};
+    if (!details.empty())
+    {
+        headers.push_back({"grpc-status-details-bin", details});
+    }
     if (stream.m_hasHeaders)
     {
-        m_session.SubmitTrailers(stream.m_id, {{"grpc-status", code}, {"grpc-message", message}});
+        m_session.SubmitTrailers(stream.m_id, headers);
     }
     else
     {
-        m_session.SubmitResponse(stream.m_id,
-                                 {{":status", httpStatus},
-                                  {"content-type", "application/grpc"},
-                                  {"grpc-status", code},
-                                  {"grpc-message", message}},
-                                 false);
+        headers.insert(headers.begin(),
+                       {{":status", httpStatus}, {"content-type", "application/grpc"}});
+        m_session.SubmitResponse(stream.m_id, headers, false);
     }
 }
 

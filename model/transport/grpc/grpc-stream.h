@@ -58,6 +58,9 @@ struct GrpcStatus
 {
     GrpcCode code{GrpcCode::OK};
     std::string message{}; //!< for people; UTF-8
+    /// An encoded google.rpc.Status, which a server sends as grpc-status-details-bin unless it is
+    /// empty. Simulated clients do not read it.
+    std::string details{};
 
     bool IsOk() const
     {

@@ -1,0 +1,95 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""What applications for the fabric-samples test network need: its ports, certificate authorities, orderers and qscc."""
+
+import base64
+import contextlib
+import http.client
+import json
+import socket
+import subprocess
+from pathlib import Path
+
+import pytest
+from served import PROGRAM, Served, needs_node
+from test_fabric_programs import CHAINCODE, node
+
+LEDGER = "fabric: { chaincode: 'own:Counter', chaincodeName: counter, BatchTimeout: 100ms, orderers: 2,\n" \
+         "          organizations: [{ name: Org1, peers: 2 }, { name: Org2, peers: 2 }] }\n"
+
+
+def ports_of(folder):
+    """@return the port numbers by protocol and server"""
+    return {(port["protocol"], port["server"]): int(port["address"].rpartition(":")[2])
+            for port in json.loads((folder / "ports.json").read_text(encoding="utf-8"))}
+
+
+@needs_node
+@pytest.mark.parametrize("network", ["{ transport: tls }", "{ transport: tcp, fidelity: message }"])
+def test_older_sdk_enrolls_discovers_submits_and_reads_blocks(tmp_path, network):
+    (tmp_path / "own.py").write_text(CHAINCODE)
+    scenario = f"network: {network}\n{LEDGER}serve: {{ warmUp: 10s, fabric: [{{ peer: '*.org1' }}, {{ peer: peer2.org2 }}] }}"
+    with Served(tmp_path, scenario, "--fabric", 0) as served:
+        seen = json.loads(node(Path(__file__).with_name("network.js"), served.files).splitlines()[-1])
+        served.stop()
+
+        ports = ports_of(served.files)
+        assert seen.pop("discovered") == [  # peer1.org2 has no port
+            f"orderer.example.com:{ports['orderer', 'orderer1']}", f"orderer2.example.com:{ports['orderer', 'orderer2']}",
+            f"peer0.org1.example.com:{ports['fabric', 'peer1.org1']}",
+            f"peer0.org2.example.com:{ports['fabric', 'peer2.org2']}",
+            f"peer2.org1.example.com:{ports['fabric', 'peer2.org1']}"]
+        assert seen.pop("height") == 1 + max(int(row["number"]) for row in served.table("blocks"))
+        assert "Failed to get block number 99, error no such block number [99] in index" in seen.pop("missing")
+        assert seen == {
+            "subject": ["OU=client", "OU=org1", "OU=department1", "CN=meter7"],
+            "attributes": {"hf.Affiliation": "org1.department1", "hf.EnrollmentID": "meter7", "hf.Type": "client",
+                           "site": "north"},
+            "asked": {"floor": "2"}, "refusals": [20, 74, 71],
+            "result": "5", "event": ["added", "5"], "withoutDiscovery": "2", "qscc": [True] * 4, "delivered": 1}
+        served.check_replay()
+
+
+def test_authority_refuses_bad_requests_and_goes_on(tmp_path):
+    admin = {"Authorization": "Basic " + base64.b64encode(b"admin:adminpw").decode()}
+    with Served(tmp_path, "network: { transport: tcp, fidelity: message }\nfabric: {}\n", "--fabric", 0) as served:
+        port = ports_of(served.files)["ca", "peer1.org2"]
+        for request in (b"POST /enroll HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\nxyz\r\n",
+                        b"POST /enroll HTTP/1.1\r\nContent-Length: many\r\n\r\n", bytes(100_000)):
+            with socket.create_connection(("127.0.0.1", port), 20) as bad, contextlib.suppress(ConnectionError):
+                bad.sendall(request)
+                assert bad.recv(1) == b""
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=20)) as connection:
+            def ask(operation, body, headers):
+                connection.request("POST", f"/api/v1/{operation}", body, headers)
+                response = connection.getresponse()
+                answer = json.load(response)
+                return response.status, answer["errors"][0]["code"] if answer["errors"] else answer["result"]["CAName"]
+
+            assert ask("enroll", "[" * 20_000 + "]" * 20_000, admin) == (400, 31)
+            assert ask("enroll", '{"caname": "ca-org1"}', admin) == (404, 19)
+            assert ask("register", '{"id": "a"}', {}) == (401, 2)
+            assert ask("register", '{"id": "a"}', admin) == (401, 20)  # it takes a signature, not a password
+            assert ask("idemix/credential", "", admin) == (404, 0)
+            assert ask("cainfo", iter([b'{"caname": ', b'"ca-org2"}']), {}) == (200, "ca-org2")  # in chunks
+        served.stop()
+
+
+def test_option_opens_the_ports_of_the_test_network_with_its_files(tmp_path):
+    alone = ["unshare", "--net", "--map-root-user", "sh", "-c", 'ip link set lo up && exec "$@"', "sh"]
+    if subprocess.run([*alone, "true"], capture_output=True).returncode != 0:
+        pytest.skip("no network namespace can be made here")
+    (tmp_path / "s.yaml").write_text("network: { transport: tcp, fidelity: message }\nfabric: {}\n")
+
+    subprocess.run([*alone, *PROGRAM, "serve", "s.yaml", "--test-network", "--duration", "1ms", "--out", "out"],
+                   cwd=tmp_path, capture_output=True, check=True)
+
+    assert ports_of(tmp_path / "out/connect").items() >= {
+        ("fabric", "peer1.org1"): 7051, ("fabric", "peer1.org2"): 9051, ("orderer", "orderer1"): 7050,
+        ("ca", "peer1.org1"): 7054, ("ca", "peer1.org2"): 8054}.items()
+    folder = tmp_path / "out/connect/peerOrganizations/org2.example.com"
+    profile = json.loads((folder / "connection-org2.json").read_text())
+    peer, authority = profile["peers"]["peer0.org2.example.com"], profile["certificateAuthorities"]["ca.org2.example.com"]
+    assert (peer["url"], authority["url"]) == ("grpcs://localhost:9051", "https://localhost:8054")
+    assert peer["tlsCACerts"]["pem"] == (folder / "peers/peer0.org2.example.com/tls/ca.crt").read_text()
