@@ -176,7 +176,8 @@ CheckChaincodes(const ScenarioFields& scenario, const std::vector<OrganizationSp
     });
     for (const auto& operation : scenario.GetEntries("workload.operations"))
     {
-        if (operation.Find("chaincode") && !IsAmong(operation.GetText("chaincode"), names))
+        if (operation.Find("chaincode") && operation.GetText("chaincode") != "qscc" &&
+            !IsAmong(operation.GetText("chaincode"), names))
         {
             operation.Refuse("chaincode", "the name of a chaincode (" + ListNames(names) + ")");
         }

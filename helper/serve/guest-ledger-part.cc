@@ -343,6 +343,11 @@ class GuestLedgerPart : public SimulationPart
     {
         const auto organization = m_fabric.GetOrganization(server.organization);
         const auto& host = server.environment.signer->GetIdentity().GetCommonName();
+        auto chaincodes = m_fabric.GetChaincode();
+        for (const auto& further : m_network.scenario.GetEntries("fabric.chaincodes"))
+        {
+            chaincodes.append(" ").append(further.GetLabel());
+        }
         return {{"tls", m_hasTls ? "true" : "false"},
                 {"host", host},
                 {"name", alias.empty() ? host : alias + "." + organization->GetDomain()},
@@ -350,7 +355,7 @@ class GuestLedgerPart : public SimulationPart
                 {"msp", organization->GetMspId()},
                 {"domain", organization->GetDomain()},
                 {"channels", ""},
-                {"chaincode", m_fabric.GetChaincode()}};
+                {"chaincodes", chaincodes}};
     }
 
     /// @param name of the program on @p server, without the domain @param hosts its further names

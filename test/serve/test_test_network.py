@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What applications for the fabric-samples test network need: its ports, certificate authorities, orderers and qscc."""
+"""What applications for the fabric-samples test network need: its ports, certificate authorities and orderers."""
 
 import base64
 import contextlib
@@ -16,7 +16,8 @@ from served import PROGRAM, Served, needs_node
 from test_fabric_programs import CHAINCODE, node
 
 LEDGER = "fabric: { chaincode: 'own:Counter', chaincodeName: counter, BatchTimeout: 100ms, orderers: 2,\n" \
-         "          organizations: [{ name: Org1, peers: 2 }, { name: Org2, peers: 2 }] }\n"
+         "          organizations: [{ name: Org1, peers: 2 }, { name: Org2, peers: 2 }] }\n" \
+         "serve: { warmUp: 10s, fabric: [{ peer: '*.org1' }, { peer: peer2.org2 }] }\n"
 
 
 def ports_of(folder):
@@ -29,14 +30,14 @@ def ports_of(folder):
 @pytest.mark.parametrize("network", ["{ transport: tls }", "{ transport: tcp, fidelity: message }"])
 def test_older_sdk_enrolls_discovers_submits_and_reads_blocks(tmp_path, network):
     (tmp_path / "own.py").write_text(CHAINCODE)
-    scenario = f"network: {network}\n{LEDGER}serve: {{ warmUp: 10s, fabric: [{{ peer: '*.org1' }}, {{ peer: peer2.org2 }}] }}"
-    with Served(tmp_path, scenario, "--fabric", 0) as served:
+    with Served(tmp_path, f"network: {network}\n{LEDGER}", "--fabric", 0) as served:
         seen = json.loads(node(Path(__file__).with_name("network.js"), served.files).splitlines()[-1])
         served.stop()
 
         ports = ports_of(served.files)
         assert seen.pop("discovered") == [  # peer1.org2 has no port
-            f"orderer.example.com:{ports['orderer', 'orderer1']}", f"orderer2.example.com:{ports['orderer', 'orderer2']}",
+            f"orderer.example.com:{ports['orderer', 'orderer1']}",
+            f"orderer2.example.com:{ports['orderer', 'orderer2']}",
             f"peer0.org1.example.com:{ports['fabric', 'peer1.org1']}",
             f"peer0.org2.example.com:{ports['fabric', 'peer2.org2']}",
             f"peer2.org1.example.com:{ports['fabric', 'peer2.org1']}"]
@@ -90,6 +91,7 @@ def test_option_opens_the_ports_of_the_test_network_with_its_files(tmp_path):
         ("ca", "peer1.org1"): 7054, ("ca", "peer1.org2"): 8054}.items()
     folder = tmp_path / "out/connect/peerOrganizations/org2.example.com"
     profile = json.loads((folder / "connection-org2.json").read_text())
-    peer, authority = profile["peers"]["peer0.org2.example.com"], profile["certificateAuthorities"]["ca.org2.example.com"]
+    peer = profile["peers"]["peer0.org2.example.com"]
+    authority = profile["certificateAuthorities"]["ca.org2.example.com"]
     assert (peer["url"], authority["url"]) == ("grpcs://localhost:9051", "https://localhost:8054")
     assert peer["tlsCACerts"]["pem"] == (folder / "peers/peer0.org2.example.com/tls/ca.crt").read_text()

@@ -115,7 +115,7 @@ def _wallet(peer: Port, credentials: Mapping[str, str]) -> dict[str, str]:
 
 def _caliper_network(folder: Path, peers: Sequence[Port], credentials: Mapping[str, str]) -> dict[str, Any]:
     """Caliper's network configuration, version 2. From the second channel on, a contract's ID ends in @CHANNEL."""
-    chaincode = peers[0]["chaincode"]
+    chaincodes = peers[0]["chaincodes"].split()
     channels = list(dict.fromkeys(channel for peer in peers for channel in peer["channels"].split()))
     organizations = []
     for peer in {peer["msp"]: peer for peer in peers}.values():
@@ -131,6 +131,6 @@ def _caliper_network(folder: Path, peers: Sequence[Port], credentials: Mapping[s
             "connectionProfile": {"path": str(folder / _profile_path(peer)), "discover": False}})
     return {"name": "iot-ledger", "version": "2.0.0", "caliper": {"blockchain": "fabric"},
             "channels": [{"channelName": channel, "contracts": [
-                {"id": chaincode, "contractID": chaincode if channel == channels[0] else f"{chaincode}@{channel}"}]}
-                for channel in channels],
+                {"id": chaincode, "contractID": chaincode if channel == channels[0] else f"{chaincode}@{channel}"}
+                for chaincode in chaincodes]} for channel in channels],
             "organizations": organizations}
