@@ -388,7 +388,7 @@ TABLES: dict[str, dict[str, Any]] = {
         "columns": {
             "run": ("integer", "", "Number of the run."),
             "connection": ("integer", "", "Number of the connection in order of opening, from 1."),
-            "protocol": ("text", "", "Protocol of the port: mqtt or fabric."),
+            "protocol": ("text", "", "Protocol of the port: mqtt, fabric (a peer), orderer or ca."),
             "node": ("text", "", "The simulated node from which the connection starts."),
             "server": ("text", "", "The server that it leads to; real for a real broker."),
             "opened_s": ("real", "s", "When the connection was opened."),
