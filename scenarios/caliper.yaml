@@ -1,4 +1,4 @@
-# The benchmark's file is used unchanged. Its workload modules are JavaScript, and `modules` says what they do.
+# The benchmark's file is used unchanged. `modules` describes its workload modules, so Node.js is not needed.
 # --all prints Caliper's own table. For shorter rounds: --set workload.maxTxDuration=2s
 name: caliper
 question: What would a Caliper benchmark report of this network?

@@ -6,6 +6,7 @@
 
 #include "fabric-section.h"
 
+#include "ns3/caliper-network.h"
 #include "ns3/chaincode-part.h"
 #include "ns3/configtx-keys.h"
 #include "ns3/fabric-checks.h"
@@ -53,15 +54,44 @@ FindCaliperGateways(const ScenarioPoint& point, const LedgerSettings& ledger)
     return gateways;
 }
 
+/// @return gateways that give each worker a client for each identity of `workload.network`, at the
+/// first peer of its organization. @throws ScenarioError
+std::vector<std::string>
+FindInvokerGateways(const ScenarioPoint& point,
+                    const LedgerSettings& ledger,
+                    const std::vector<CaliperNetwork::Invoker>& invokers)
+{
+    std::vector<std::string> gateways;
+    // Client c belongs to worker c mod workers, so each identity takes a row of them.
+    const uint32_t row = invokers.size() == 1 ? 1 : ledger.workload.workers;
+    for (const auto& invoker : invokers)
+    {
+        const auto organization =
+            std::find_if(ledger.organizations.begin(),
+                         ledger.organizations.end(),
+                         [&invoker](const auto& own) { return own.GetMspId() == invoker.msp; });
+        if (organization == ledger.organizations.end())
+        {
+            point.Refuse("workload.network",
+                         "only MSPs that fabric.organizations has",
+                         invoker.msp);
+        }
+        gateways.insert(gateways.end(), row, organization->GetNodeName(1));
+    }
+    return gateways;
+}
+
 /// Has the clients connect as Caliper's workers do, but for what the scenario says of it. Each
 /// worker has a connection to the first peer of each organisation, and uses that of the first, with
 /// one identity. Source: Caliper 0.5, PeerGateway.js.
 void
 ConnectAsCaliper(ScenarioPoint& point, LedgerSettings& ledger)
 {
+    const auto invokers = CaliperNetwork::Read(point.Find("workload.network")).invokers;
     if (ledger.gateways.empty())
     {
-        ledger.gateways = FindCaliperGateways(point, ledger);
+        ledger.gateways = invokers.empty() ? FindCaliperGateways(point, ledger)
+                                           : FindInvokerGateways(point, ledger, invokers);
     }
     std::set<std::string> organizations; // an identity is of one
     for (const auto& peer : ledger.gateways)
@@ -69,8 +99,8 @@ ConnectAsCaliper(ScenarioPoint& point, LedgerSettings& ledger)
         organizations.insert(peer.substr(std::min(peer.find('.'), peer.size())));
     }
     const auto gateways = static_cast<uint32_t>(ledger.gateways.size());
-    point.SetDefault("workload.identities",
-                     std::to_string(organizations.size() == 1 ? 1 : gateways));
+    const bool isOne = organizations.size() == 1 && invokers.size() < 2;
+    point.SetDefault("workload.identities", std::to_string(isOne ? 1 : gateways));
     point.SetDefault("workload.clients",
                      std::to_string(std::max(ledger.workload.workers, gateways)));
     point.SetDefault("workload.connections", "caliper");
@@ -218,6 +248,7 @@ class FabricSection : public Section
     {
         ExpandOrganizations(written);
         written = ResolveConfigtx(written);
+        ExpandCaliperNetwork(written);
         const auto* fabric = written.Find("fabric");
         const auto* organizations = written.FindPath("fabric.organizations");
         if (organizations ? organizations->kind == ScenarioValue::Kind::NOTHING
@@ -254,7 +285,8 @@ class FabricSection : public Section
                          point.GetText("fabric.chaincode"),
                          point.MayBeIncomplete() || hasPlatform || point.Has("devices") ||
                              point.Has("serve"),
-                         ledger))
+                         ledger) ||
+            point.Find("workload.network"))
         {
             ConnectAsCaliper(point, ledger);
         }

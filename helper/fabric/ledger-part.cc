@@ -13,6 +13,7 @@
 #include "ns3/fabric-orderer-costs.h"
 #include "ns3/fabric-peer-costs.h"
 #include "ns3/ledger-settings.h"
+#include "ns3/module-workers.h"
 #include "ns3/pointer.h"
 #include "ns3/run-statistics.h"
 #include "ns3/simulation.h"
@@ -74,6 +75,8 @@ LedgerPart::LedgerPart(SharedNetwork& network, FabricNetwork::Settings settings)
     }
 }
 
+LedgerPart::~LedgerPart() = default;
+
 void
 LedgerPart::AddNodes()
 {
@@ -101,6 +104,7 @@ LedgerPart::Install(int64_t stream)
 {
     stream += m_fabric.Install(m_network.topology, m_network.transport, stream);
     stream += InstallWorkload(stream);
+    stream += InstallModules(stream);
     InstallFaults(stream);
     m_recorder.Watch(m_fabric);
     for (const auto& participant : m_fabric.GetParticipants())
@@ -141,6 +145,10 @@ LedgerPart::GetAwaited() const
 void
 LedgerPart::Finish()
 {
+    if (m_modules && !m_modules->GetFailure().empty())
+    {
+        throw RunError(m_modules->GetFailure());
+    }
     if (!m_course->GetFailure().empty())
     {
         throw RunError(m_course->GetFailure());
@@ -171,6 +179,10 @@ LedgerPart::Write(const std::string& folder) const
         report.Write(folder + "/caliper.csv");
         m_workload->WriteRecordings(folder + "/recordings");
     }
+    if (m_modules)
+    {
+        m_modules->WriteLog(folder + "/caliper.log");
+    }
     if (m_network.traces.exportBlocks)
     {
         for (const auto& channel : m_settings.channels)
@@ -183,6 +195,11 @@ LedgerPart::Write(const std::string& folder) const
 void
 LedgerPart::Describe(RunStatistics& statistics) const
 {
+    if (m_modules)
+    {
+        const auto& warnings = m_modules->GetWarnings();
+        statistics.warnings.insert(statistics.warnings.end(), warnings.begin(), warnings.end());
+    }
     if (m_costs)
     {
         statistics.profileDigests.emplace_back("fabric/" + m_costs->GetName(),
@@ -193,6 +210,10 @@ LedgerPart::Describe(RunStatistics& statistics) const
 void
 LedgerPart::Dispose()
 {
+    if (m_modules)
+    {
+        m_modules->Stop();
+    }
     m_attacks.reset();
     m_consenters.reset();
     m_course->Dispose();
@@ -284,6 +305,27 @@ LedgerPart::InstallWorkload(int64_t stream)
                        [this] { return m_workload->IsEnded() ? "" : m_workload->GetAwaited(); }});
     m_workload->SetEndedCallback([this] { m_course->HandleLoadEnded(); });
     return taken + m_workload->AssignStreams(stream + taken);
+}
+
+/// @return how many random streams it took.
+int64_t
+LedgerPart::InstallModules(int64_t stream)
+{
+    if (!m_network.scenario.Get<LedgerSettings>().workload.RunsModules())
+    {
+        return 0;
+    }
+    m_modules = std::make_unique<ModuleWorkers>(m_network.scenario,
+                                                m_fabric,
+                                                m_settings,
+                                                *m_workload,
+                                                *m_submitter);
+    m_modules->SetStepEndedCallback([this](const std::string& label) {
+        m_recorder.HandleRoundEnded(label);
+        EndConnections();
+    });
+    m_workload->SetModuleRunner(m_modules.get());
+    return m_modules->AssignStreams(stream);
 }
 
 void
@@ -447,11 +489,19 @@ void
 LedgerPart::EndTransactions()
 {
     m_isOver = true;
+    if (m_modules)
+    {
+        m_modules->Stop();
+    }
     m_workload->StopSending();
     m_submitter->StopRetrying();
     for (const auto& client : m_fabric.GetClients())
     {
         client->FailPending(GrpcCode::DEADLINE_EXCEEDED, "the run has ended");
+    }
+    if (m_modules)
+    {
+        m_modules->EndStep();
     }
 }
 

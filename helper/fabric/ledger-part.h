@@ -28,6 +28,8 @@ namespace ns3
 namespace iotledger
 {
 
+class ModuleWorkers;
+
 /**
  * @ingroup iot-ledger
  * @brief A ledger as `fabric:` describes it, under the load of `workload:` and of other parts.
@@ -40,6 +42,7 @@ class LedgerPart : public SimulationPart
   public:
     explicit LedgerPart(SharedNetwork& network); //!< @param network must outlive this
     LedgerPart(SharedNetwork& network, FabricNetwork::Settings settings);
+    ~LedgerPart() override;
 
     void AddNodes() override;
     void Install(int64_t stream) override;
@@ -60,6 +63,7 @@ class LedgerPart : public SimulationPart
   private:
     void LoadCosts(const std::string& profile);
     int64_t InstallWorkload(int64_t stream);
+    int64_t InstallModules(int64_t stream);
     void InstallFaults(int64_t stream);
     Time LimitValidity(const NodeFault& fault);
     void ChangeConsenters(const NodeFault& fault, bool adds, int64_t stream);
@@ -79,6 +83,7 @@ class LedgerPart : public SimulationPart
     std::optional<ConsenterChanges> m_consenters; //!< none until a fault changes them
     std::deque<NodeFault> m_changing;             //!< faults whose changes have not ended
     bool m_isOver{false};
+    std::unique_ptr<ModuleWorkers> m_modules; //!< null if no round runs a workload module
 };
 
 } // namespace iotledger

@@ -78,7 +78,7 @@ void
 LedgerSubmitter::StopRetrying()
 {
     m_mostRetries = 0;
-    for (auto& [index, waiting] : std::exchange(m_waiting, {}))
+    for (auto& [key, waiting] : std::exchange(m_waiting, {}))
     {
         waiting.retry.Cancel();
         HandleResult(waiting.call, waiting.result);
@@ -100,8 +100,23 @@ LedgerSubmitter::Submit(const RoundSpec& round,
                                           m_network.GetChaincode(),
                                           context);
     request.isReadOnly = round.isReadOnly.value_or(request.isReadOnly);
+    auto answered = [ended = std::move(ended)](const TransactionResult& result) {
+        ended(result.IsSuccess());
+    };
     Attempt(std::make_shared<Call>(
-        Call{round, name, transaction, client, std::move(request), std::move(ended)}));
+        Call{round, name, transaction, client, std::move(request), std::move(answered)}));
+}
+
+void
+LedgerSubmitter::Send(const RoundSpec& round,
+                      const WorkloadTransaction& transaction,
+                      uint32_t client,
+                      TransactionRequest request,
+                      FabricClient::Done answered)
+{
+    const auto name = request.arguments.front().ToString();
+    Attempt(std::make_shared<Call>(
+        Call{round, name, transaction, client, std::move(request), std::move(answered)}));
 }
 
 void
@@ -119,23 +134,21 @@ LedgerSubmitter::HandleResult(const std::shared_ptr<Call>& call, const Transacti
     {
         const Time wait =
             m_backoff.IsZero() ? Time() : Seconds(m_random->GetValue(0, m_backoff.GetSeconds()));
-        const uint64_t index = call->transaction.indexInRound;
-        m_waiting[index] = {call, result, Simulator::Schedule(wait, [this, index] {
-                                Retry(index);
-                            })};
+        const CallKey key{call->round.label, call->transaction.indexInRound};
+        m_waiting[key] = {call, result, Simulator::Schedule(wait, [this, key] { Retry(key); })};
         return;
     }
     if (m_ended)
     {
         m_ended(call->round, call->operation, call->transaction, call->client, result);
     }
-    call->ended(result.IsSuccess());
+    call->ended(result);
 }
 
 void
-LedgerSubmitter::Retry(uint64_t index)
+LedgerSubmitter::Retry(const CallKey& key)
 {
-    const auto waiting = m_waiting.extract(index);
+    const auto waiting = m_waiting.extract(key);
     const auto& [call, result, event] = waiting.mapped();
     ++call->retries;
     if (m_retried)

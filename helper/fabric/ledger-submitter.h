@@ -66,6 +66,14 @@ class LedgerSubmitter : public TransactionSubmitter
                 const WorkloadTransaction& transaction,
                 std::function<void(bool isSuccess)> ended) override;
 
+    /// Has @p client, from 0, send a call that a workload module has made. Its function is the
+    /// operation. @param round must outlive the call @param answered gets the last attempt's result
+    void Send(const RoundSpec& round,
+              const WorkloadTransaction& transaction,
+              uint32_t client,
+              TransactionRequest request,
+              FabricClient::Done answered);
+
     int64_t AssignStreams(int64_t stream); //!< @return how many were taken
 
   private:
@@ -81,13 +89,15 @@ class LedgerSubmitter : public TransactionSubmitter
     struct Call
     {
         const RoundSpec& round;
-        const std::string& operation;
+        std::string operation;
         WorkloadTransaction transaction;
         uint32_t client;
         TransactionRequest request;
-        std::function<void(bool isSuccess)> ended;
+        FabricClient::Done ended;
         uint32_t retries{0}; //!< so far
     };
+
+    using CallKey = std::pair<std::string, uint64_t>; //!< label of the round, and index in it
 
     /// A transaction between two attempts.
     struct Waiting
@@ -99,7 +109,7 @@ class LedgerSubmitter : public TransactionSubmitter
 
     void Attempt(const std::shared_ptr<Call>& call);
     void HandleResult(const std::shared_ptr<Call>& call, const TransactionResult& result);
-    void Retry(uint64_t index); //!< @param index of the transaction in its round
+    void Retry(const CallKey& key);
 
     /// @return an operation of the round, at random by the weights.
     const std::string& ChooseOperation(const RoundSpec& round) const;
@@ -124,7 +134,7 @@ class LedgerSubmitter : public TransactionSubmitter
     Ended m_retried;
     uint32_t m_mostRetries{0};
     Time m_backoff;
-    std::map<uint64_t, Waiting> m_waiting; //!< by index in the round
+    std::map<CallKey, Waiting> m_waiting;
 };
 
 } // namespace iotledger

@@ -6,6 +6,7 @@
 
 #include "caliper-file.h"
 
+#include "ns3/module-arguments.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-file.h"
 #include "ns3/scenario-schema.h"
@@ -41,22 +42,42 @@ ReadWorkers(const ScenarioValue& test)
                              : key.GetDefault());
 }
 
+/// Gives the rounds that run modules their arguments with types. @param typed rounds of the file
+void
+TypeArguments(const ScenarioValue& typed, std::vector<RoundSpec>& rounds)
+{
+    std::size_t written = 0;
+    for (auto& round : rounds)
+    {
+        if (!round.module.empty())
+        {
+            const auto work = GetField(typed.items.at(written), "workload");
+            round.arguments = ReadModuleArguments(GetField(work, "arguments"),
+                                                  "test.rounds[].workload.arguments");
+        }
+        written += round.isReported ? 1 : 0; // the others are inserted to prepare a round
+    }
+}
+
 } // namespace
 
 CaliperFile
 ReadCaliperFile(const std::string& path,
                 const ScenarioLocation& location,
                 const WorkloadModules& modules,
-                const RoundLimits& limits)
+                const RoundLimits& limits,
+                const std::string& workspace)
 {
-    return ParseCaliper(ReadNamedFile(path, location, "workload.caliper"), path, modules, limits);
+    const auto text = ReadNamedFile(path, location, "workload.caliper");
+    return ParseCaliper(text, path, modules, limits, workspace);
 }
 
 CaliperFile
 ParseCaliper(const std::string& text,
              const std::string& source,
              const WorkloadModules& modules,
-             const RoundLimits& limits)
+             const RoundLimits& limits,
+             const std::string& workspace)
 {
     ScenarioValue root = ReadYaml(text, {source, 1});
     ApplyMergeKeys(root);
@@ -66,7 +87,12 @@ ParseCaliper(const std::string& text,
     spec.workers = ReadWorkers(test);
 
     RoundReader reader(spec.workers, &modules, limits, spec.warnings);
+    reader.SetWorkspace(workspace);
     spec.rounds = reader.Read(GetField(test, "rounds"), "test.rounds");
+    if (spec.RunsModules())
+    {
+        TypeArguments(*ReadTypedYaml(text, {source, 1}).FindPath("test.rounds"), spec.rounds);
+    }
     read.locations = reader.GetLocations();
     return read;
 }

@@ -37,18 +37,21 @@ struct CaliperFile
  * @param location where the scenario names the file, by workload.caliper
  * @param modules what each workload module does
  * @param limits of its rounds
+ * @param workspace absolute path of the folder with the modules that are run; empty: none are
  * @throws ScenarioError
  */
 CaliperFile ReadCaliperFile(const std::string& path,
                             const ScenarioLocation& location,
                             const WorkloadModules& modules,
-                            const RoundLimits& limits);
+                            const RoundLimits& limits,
+                            const std::string& workspace = "");
 
 /// Reads the same from a text. @param source name of the text in errors
 CaliperFile ParseCaliper(const std::string& text,
                          const std::string& source,
                          const WorkloadModules& modules,
-                         const RoundLimits& limits = {});
+                         const RoundLimits& limits = {},
+                         const std::string& workspace = "");
 
 } // namespace iotledger
 } // namespace ns3

@@ -7,6 +7,7 @@
 #include "round-reader.h"
 
 #include "ns3/input-file.h"
+#include "ns3/module-arguments.h"
 #include "ns3/own-parts.h"
 #include "ns3/rate-control-reader.h"
 #include "ns3/rate-recording.h"
@@ -243,6 +244,12 @@ RoundReader::RoundReader(uint32_t workers,
 {
 }
 
+void
+RoundReader::SetWorkspace(const std::string& workspace)
+{
+    m_workspace = workspace;
+}
+
 std::vector<RoundSpec>
 RoundReader::Read(const ScenarioValue& rounds, const std::string& name)
 {
@@ -343,6 +350,12 @@ void
 RoundReader::ReadWork(const ScenarioValue& round, const std::string& name, RoundSpec& spec)
 {
     m_locations.emplace_back();
+    m_work = {};
+    if (!m_modules && !m_workspace.empty() && round.Find("module"))
+    {
+        ReadOwnModule(round, name, spec);
+        return;
+    }
     if (!m_modules)
     {
         ReadOperations(round, name, spec);
@@ -364,6 +377,11 @@ RoundReader::ReadWork(const ScenarioValue& round, const std::string& name, Round
     }
     const ScenarioValue& module = FindText(work, key, "module", expected);
     ReadArguments(work, key, spec);
+    if (!m_workspace.empty() && !m_modules->Has(module.text))
+    {
+        spec.module = FindModuleFile(module, key + ".module");
+        return;
+    }
     ReadModule(module, key + ".module", spec);
 }
 
@@ -405,6 +423,44 @@ RoundReader::ReadModule(const ScenarioValue& module, const std::string& name, Ro
     const std::string key = WorkloadModules::GetKey(module.text);
     ReadOperations(m_work, key, spec);
     locations.operationKey = key;
+}
+
+std::string
+RoundReader::FindModuleFile(const ScenarioValue& module, const std::string& name) const
+{
+    namespace fs = std::filesystem;
+    const auto path = (fs::path(m_workspace) / module.text).lexically_normal();
+    std::error_code unreadable;
+    if (fs::exists(path, unreadable) || fs::exists(path.string() + ".js", unreadable))
+    {
+        return path.lexically_relative(m_workspace).string();
+    }
+    if (!fs::exists(fs::path(m_workspace) / "node_modules" / module.text, unreadable))
+    {
+        throw ScenarioError(module.location,
+                            name,
+                            "a module in the workspace " + m_workspace,
+                            module.text,
+                            m_modules ? "set workload.workspace, or describe it in workload.modules"
+                                      : "workload.workspace selects another folder");
+    }
+    return module.text; // a package
+}
+
+void
+RoundReader::ReadOwnModule(const ScenarioValue& round, const std::string& name, RoundSpec& spec)
+{
+    for (const char* field : {"operation", "operations", "readOnly", "txPerTurn"})
+    {
+        if (const auto* value = round.Find(field))
+        {
+            RefuseValue(*value, name + "." + field, "no such key, because the module decides this");
+        }
+    }
+    const auto& module = FindText(round, name, "module", "the path of a workload module");
+    spec.module = FindModuleFile(module, name + ".module");
+    ReadArguments(round, name, spec);
+    spec.arguments = ReadModuleArguments(GetField(round, "arguments"), name + ".arguments");
 }
 
 void

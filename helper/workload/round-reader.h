@@ -85,7 +85,8 @@ struct RoundLocations
  * and so is a label that another round has. A round of a Caliper file has `workload: { module,
  * arguments }`, or in old files `callback` and `arguments`; keys without an effect become warnings,
  * later rounds with the same label are numbered: get, get-2, and what its module prepares is a
- * round of its own before it.
+ * round of its own before it. With a workspace, a module that the table does not describe is run,
+ * and a scenario's round may have `module` instead of operations.
  */
 class RoundReader
 {
@@ -96,6 +97,9 @@ class RoundReader
                 const WorkloadModules* modules,
                 const RoundLimits& limits,
                 std::vector<std::string>& warnings);
+
+    /// Lets rounds run the modules in a folder. @param workspace its absolute path
+    void SetWorkspace(const std::string& workspace);
 
     /**
      * @param rounds a list, not empty
@@ -114,6 +118,9 @@ class RoundReader
     void ReadWork(const ScenarioValue& round, const std::string& name, RoundSpec& spec);
     void ReadOperations(const ScenarioValue& work, const std::string& name, RoundSpec& spec);
     void ReadModule(const ScenarioValue& module, const std::string& name, RoundSpec& spec);
+    /// @return the path of a module that is to be run, relative to the workspace
+    std::string FindModuleFile(const ScenarioValue& module, const std::string& name) const;
+    void ReadOwnModule(const ScenarioValue& round, const std::string& name, RoundSpec& spec);
     void ReadArguments(const ScenarioValue& map, const std::string& name, RoundSpec& spec);
 
     /// Reads the round that prepares what the last one of @p specs works on, and puts it before.
@@ -128,6 +135,7 @@ class RoundReader
     IneffectiveKeys m_ineffective;
     ScenarioValue m_work; //!< what the module of the round does
     std::vector<RoundLocations> m_locations;
+    std::string m_workspace; //!< empty: no module is run
 };
 
 } // namespace iotledger

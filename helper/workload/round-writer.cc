@@ -77,7 +77,8 @@ WriteRound(const RoundSpec& round)
         }
     };
     const auto text = ScenarioValue::MakeScalar;
-    put(weights.size() == 1, "operation", text(weights.begin()->first));
+    put(!round.module.empty(), "module", text(round.module));
+    put(weights.size() == 1, "operation", text(weights.empty() ? "" : weights.begin()->first));
     put(weights.size() > 1, "operations", WriteTexts(weights));
     put(round.isReadOnly.has_value(),
         "readOnly",

@@ -87,8 +87,12 @@ DescribeWorkload()
         Structure("workload.rounds[].operations", Shape::OWN,
             "operations with their weights, instead of one operation",
             "Alternative to operation: a random mix of operations, each with its weight."),
+        Own("workload.rounds[].module", Form::TEXT, "",
+            "Alternative to operation: a Caliper workload module in JavaScript that sends the "
+            "round's transactions. The path is relative to workload.workspace."),
         Structure("workload.rounds[].arguments", Shape::OWN, "a map of arguments",
-            "Values of the ${argument:NAME} placeholders in the operations."),
+            "Values of the ${argument:NAME} placeholders in the operations, or the roundArguments "
+            "of the module. For a module, a text that is valid JSON stands for that value."),
         Own("workload.rounds[].readOnly", Form::FLAG, "",
             "Overrides the readOnly setting of the round's operations."),
         Own("workload.rounds[].txNumber", Form::TEXT, "",
@@ -112,11 +116,21 @@ DescribeWorkload()
         Own("workload.caliper", Form::TEXT, "none",
             "Path of a Caliper benchmark file. Its workers and rounds are used instead of those of "
             "this section.").NotSwept(),
+        Own("workload.workspace", Form::TEXT, "",
+            "Caliper's workspace: the folder that the paths of workload modules are relative to, "
+            "and in which they run. Default: the scenario's folder.").As(Shape::FILE).NotSwept(),
+        Structure("workload.network", Shape::OWN, "a file, or its contents",
+            "Path of a Caliper network file, or its contents. It names the channels, contracts and "
+            "identities that workload modules use, and gives the defaults of fabric.organizations, "
+            "fabric.channel and fabric.channels.").Optional().NotSwept(),
+        Own("workload.moduleTimeout", Form::TIME, "60s",
+            "Real time that a workload module may compute without a pause, after which the run "
+            "fails.").AtLeast(MilliSeconds(100)).Optional(),
         Structure("workload.modules", Shape::OWN, "a map",
-            "Describes each workload module of the Caliper file, by its path. A description is an "
-            "operation name, a map, or a list of maps. A map has operation or operations, and "
-            "optionally when (the round arguments for which it applies), readOnly, txPerTurn and "
-            "prepare (a round that runs first)."),
+            "Describes workload modules of the Caliper file, by their paths, so that they are not "
+            "run and Node.js is not needed. A description is an operation name, a map, or a list "
+            "of maps. A map has operation or operations, and optionally when (the round arguments "
+            "for which it applies), readOnly, txPerTurn and prepare (a round that runs first)."),
         Structure("workload.operations", Shape::NAMED, "a map of operations by name",
             "Operations that rounds can invoke, in addition to those that come with the "
             "chaincode."),

@@ -127,6 +127,12 @@ WorkloadModules::GetKey(const std::string& module)
     return MODULES + "." + module;
 }
 
+bool
+WorkloadModules::Has(const std::string& module) const
+{
+    return m_entries.count(module) > 0;
+}
+
 std::set<std::string>
 WorkloadModules::GetArguments(const std::string& module) const
 {

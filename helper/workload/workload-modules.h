@@ -24,7 +24,7 @@ using RoundArguments = std::map<std::string, std::string>; //!< scalars as writt
  * @ingroup iot-ledger
  * @brief `workload.modules:` what each workload module of a Caliper file does.
  *
- * A module is JavaScript; the table says in its stead what a round of it sends: an operation, or a
+ * A module that the table has is not run; the table says what a round of it sends: an operation, or a
  * map of what a scenario's own round has for its transactions, or a list of such maps. Of a list
  * the first holds whose `when` the round's arguments meet. `${argument:NAME}` stands for an
  * argument.
@@ -47,6 +47,8 @@ class WorkloadModules
     explicit WorkloadModules(const ScenarioValue& table);
 
     static std::string GetKey(const std::string& module); //!< @return the dotted key of an entry
+
+    bool Has(const std::string& module) const; //!< @param module its path, as a round has it
 
     /// @return the arguments on which it depends what a module does.
     std::set<std::string> GetArguments(const std::string& module) const;

@@ -13,6 +13,7 @@
 #include "ns3/section.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <set>
 
 namespace ns3
@@ -113,6 +114,56 @@ AddOwnControllers(const RateControlSpec& spec, ScenarioPoint& point)
     }
 }
 
+/// @return the absolute path of the folder with the workload modules, without a final slash.
+std::string
+FindWorkspace(const ScenarioPoint& point)
+{
+    std::filesystem::path folder = point.FindText("workload.workspace");
+    if (folder.empty())
+    {
+        const bool isCaliper = point.GetText("workload.caliper") != "none";
+        folder =
+            ResolvePath(".", point.GetLocation(isCaliper ? "workload.caliper" : "workload.rounds"));
+    }
+    return (folder.has_filename() ? folder : folder.parent_path()).string();
+}
+
+/// @return whether a value, or one within it, has the key `module`.
+bool
+NamesModule(const ScenarioValue& value)
+{
+    return value.Find("module") || std::any_of(value.items.begin(), value.items.end(), NamesModule);
+}
+
+/// Writes the workspace into the scenario if rounds run modules, and warns of idle keys otherwise.
+/// @throws ScenarioError
+void
+SettleModules(ScenarioPoint& point, const WorkloadSpec& workload, const std::string& workspace)
+{
+    constexpr uint32_t MOST_PROCESSES = 200; // of Node.js, which take about 40 MB each
+    const auto* sweep = point.FindWritten("sweep");
+    const auto* swept = sweep ? sweep->Find("workload.rounds") : nullptr;
+    if (workload.RunsModules() || (swept && NamesModule(*swept)))
+    {
+        if (workload.RunsModules() && workload.workers > MOST_PROCESSES)
+        {
+            point.Refuse("workload.workers",
+                         "at most 200 workers that run modules, because each is a process",
+                         std::to_string(workload.workers));
+        }
+        point.Set("workload.workspace", workspace);
+        return;
+    }
+    for (const char* key : {"workload.workspace", "workload.moduleTimeout"})
+    {
+        if (point.FindWritten(key))
+        {
+            point.Warn(key, "no effect without a round that runs a workload module");
+            point.Erase(key);
+        }
+    }
+}
+
 } // namespace
 
 bool
@@ -130,7 +181,9 @@ ReadWorkload(ScenarioPoint& point,
     rounds.location = point.GetLocation("workload.rounds");
     const std::string caliper = point.GetText("workload.caliper");
     auto& workload = settings.workload;
+    const auto workspace = FindWorkspace(point);
     const auto addOwn = [&] {
+        SettleModules(point, workload, workspace);
         for (const auto& round : workload.rounds)
         {
             AddOwnControllers(round.rateControl, point);
@@ -140,6 +193,7 @@ ReadWorkload(ScenarioPoint& point,
     {
         workload.workers = static_cast<uint32_t>(point.GetCount("workload.workers"));
         RoundReader reader(workload.workers, nullptr, limits, workload.warnings);
+        reader.SetWorkspace(workspace);
         if (!mayBeIdle || !rounds.IsList() || !rounds.items.empty())
         {
             workload.rounds = reader.Read(rounds, "workload.rounds");
@@ -166,7 +220,8 @@ ReadWorkload(ScenarioPoint& point,
                      "");
     }
     const auto& location = point.GetLocation("workload.caliper");
-    auto file = ReadCaliperFile(ResolvePath(caliper, location), location, modules, limits);
+    auto file =
+        ReadCaliperFile(ResolvePath(caliper, location), location, modules, limits, workspace);
     workload = std::move(file.workload);
     settings.locations = std::move(file.locations);
     DropUnusedArguments(settings);
@@ -217,7 +272,10 @@ CheckRounds(const WorkloadSettings& settings, const std::vector<std::string>& no
             }
             CheckClients(operation->second, locations, nodes);
         }
-        CheckArguments(round, settings.operations, locations);
+        if (round.module.empty())
+        {
+            CheckArguments(round, settings.operations, locations);
+        }
     }
 }
 
@@ -238,7 +296,7 @@ DropUnusedArguments(WorkloadSettings& settings)
         for (const auto& name : ListKeys(round.arguments))
         {
             // An operation that is not known may be one that is swept.
-            if (!areKnown || used.count(name) > 0)
+            if (!areKnown || !round.module.empty() || used.count(name) > 0)
             {
                 continue;
             }

@@ -46,6 +46,25 @@ class TransactionSubmitter
                         std::function<void(bool isSuccess)> ended) = 0;
 };
 
+/**
+ * @ingroup iot-ledger
+ * @brief Runs the workload modules of rounds that have one. A module decides itself which
+ * transactions it sends and when, and reports them with WorkloadRun::CountTransactions.
+ */
+class ModuleRunner
+{
+  public:
+    virtual ~ModuleRunner() = default;
+
+    /// Creates and initializes the module of @p round, counted from 0, on all workers.
+    virtual void Initialize(uint32_t round, std::function<void()> done) = 0;
+
+    virtual void SubmitTransaction(uint32_t worker) = 0; //!< does not wait for the module
+
+    /// Has the module clean up on all workers, after the round's last transaction has ended.
+    virtual void CleanUp(std::function<void()> done) = 0;
+};
+
 } // namespace iotledger
 } // namespace ns3
 

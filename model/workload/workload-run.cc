@@ -106,6 +106,22 @@ WorkloadRun::SetEventLoop(EventLoop loop)
 }
 
 void
+WorkloadRun::SetModuleRunner(ModuleRunner* runner)
+{
+    m_modules = runner;
+}
+
+std::function<void(bool)>
+WorkloadRun::CountTransactions(uint32_t worker, uint32_t count)
+{
+    if (m_rounds.empty() || m_spec.rounds[m_rounds.size() - 1].module.empty())
+    {
+        return nullptr;
+    }
+    return m_rounds.back()[worker]->CountTransactions(count);
+}
+
+void
 WorkloadRun::SetEndedCallback(std::function<void()> ended)
 {
     m_ended = std::move(ended);
@@ -149,6 +165,10 @@ WorkloadRun::IsEnded() const
 std::string
 WorkloadRun::GetAwaited() const
 {
+    if (!m_moduleStep.empty())
+    {
+        return m_moduleStep;
+    }
     int64_t unfinished = 0;
     for (const auto& worker : m_rounds.back())
     {
@@ -210,6 +230,7 @@ WorkloadRun::DoDispose()
         }
     }
     m_submitter = nullptr;
+    m_modules = nullptr;
     m_loop = nullptr;
     m_ended = nullptr;
     Object::DoDispose();
@@ -219,6 +240,22 @@ void
 WorkloadRun::StartRound()
 {
     const auto round = static_cast<uint32_t>(m_rounds.size());
+    const auto& module = m_spec.rounds[round].module;
+    if (module.empty())
+    {
+        StartWorkers();
+        return;
+    }
+    NS_ABORT_MSG_IF(!m_modules, "a round with a module needs SetModuleRunner");
+    m_moduleStep = module + " to initialize round " + std::to_string(round + 1);
+    m_modules->Initialize(round, [this] { StartWorkers(); });
+}
+
+void
+WorkloadRun::StartWorkers()
+{
+    const auto round = static_cast<uint32_t>(m_rounds.size());
+    m_moduleStep.clear();
     NS_LOG_INFO("round " << round << ", " << m_spec.rounds[round].label);
     m_sent = 0;
     m_workersSending = m_spec.workers;
@@ -269,6 +306,10 @@ WorkloadRun::MakeSettings(uint32_t worker)
                             {round, worker, index, m_sent++},
                             std::move(ended));
     };
+    if (!m_spec.rounds[round].module.empty())
+    {
+        settings.callModule = [this, worker] { m_modules->SubmitTransaction(worker); };
+    }
     settings.ended = [this] { EndOfWorker(); };
     return settings;
 }
@@ -276,15 +317,24 @@ WorkloadRun::MakeSettings(uint32_t worker)
 void
 WorkloadRun::EndOfWorker()
 {
-    if (--m_workersSending == 0)
+    if (--m_workersSending > 0)
+    {
+        return;
+    }
+    const auto& module = m_spec.rounds[m_rounds.size() - 1].module;
+    if (module.empty())
     {
         EndRound();
+        return;
     }
+    m_moduleStep = module + " to clean up round " + std::to_string(m_rounds.size());
+    m_modules->CleanUp([this] { EndRound(); });
 }
 
 void
 WorkloadRun::EndRound()
 {
+    m_moduleStep.clear();
     m_roundEnded(static_cast<uint32_t>(m_rounds.size() - 1));
     if (m_rounds.size() < m_spec.rounds.size())
     {

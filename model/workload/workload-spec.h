@@ -35,6 +35,9 @@ struct RoundSpec
     uint32_t txPerTurn{1}; //!< that a worker sends at once, as Caliper's sendRequests takes a list
     RateControlSpec rateControl;
     bool isReported{true}; //!< false: it prepares what others work on, and is in no report
+    /// Caliper workload module that sends the transactions instead of the operations: a path in the
+    /// workspace. For it, an argument that is valid JSON stands for that value.
+    std::string module{};
 
     /// @return what one of @p workers sends: an equal share, rounded down, at least one. So a round
     /// may send less than it was asked for. Source: Caliper 0.5, worker-orchestrator.js.
@@ -50,6 +53,13 @@ struct WorkloadSpec
     uint32_t workers{1};
     std::vector<RoundSpec> rounds;
     std::vector<std::string> warnings; //!< on settings without effect, a line each
+
+    bool RunsModules() const
+    {
+        return std::any_of(rounds.begin(), rounds.end(), [](const RoundSpec& round) {
+            return !round.module.empty();
+        });
+    }
 };
 
 } // namespace iotledger

@@ -119,26 +119,55 @@ WorkloadWorker::Send()
     {
         return;
     }
+    if (const auto callModule = m_settings.callModule) // as above
+    {
+        callModule();
+    }
+    else
+    {
+        const uint64_t first = m_context.statistics->GetSubmitted();
+        const uint32_t count = m_settings.txPerTurn;
+        const auto ended = BeginTurn(count);
+        const auto submit = m_settings.submit; // as above
+        for (uint64_t index = first; index < first + count; ++index)
+        {
+            m_context.statistics->Submit();
+            submit(index, ended);
+        }
+    }
+    if (!m_stopped)
+    {
+        Loop();
+    }
+}
+
+std::function<void(bool)>
+WorkloadWorker::CountTransactions(uint32_t count)
+{
+    if (m_stopped)
+    {
+        return nullptr;
+    }
+    auto ended = BeginTurn(count);
+    for (uint32_t i = 0; i < count; ++i)
+    {
+        m_context.statistics->Submit();
+    }
+    return ended;
+}
+
+std::function<void(bool)>
+WorkloadWorker::BeginTurn(uint32_t count)
+{
     const uint64_t first = m_context.statistics->GetSubmitted();
-    const uint32_t count = m_settings.txPerTurn;
     const auto turn = std::make_shared<Turn>(Turn{first, Simulator::Now(), count, {}});
-    const auto ended = [self = Ptr<WorkloadWorker>(this), turn](bool isSuccess) {
+    return [self = Ptr<WorkloadWorker>(this), turn](bool isSuccess) {
         turn->outcomes.push_back({Simulator::Now(), isSuccess});
         if (--turn->unfinished == 0)
         {
             self->FinishTurn(*turn);
         }
     };
-    const auto submit = m_settings.submit; // as above
-    for (uint64_t index = first; index < first + count; ++index)
-    {
-        m_context.statistics->Submit();
-        submit(index, ended);
-    }
-    if (!m_stopped)
-    {
-        Loop();
-    }
 }
 
 void

@@ -49,6 +49,8 @@ class WorkloadWorker : public SimpleRefCount<WorkloadWorker>
         EventLoop loop;
         std::function<void(uint64_t index, std::function<void(bool)> ended)> submit;
         std::function<void()> ended; //!< all is sent and has ended
+        /// If it is not null, a turn calls this instead of submit. See CountTransactions.
+        std::function<void()> callModule{};
     };
 
     /// @param context of the round; its statistics have been started
@@ -58,6 +60,10 @@ class WorkloadWorker : public SimpleRefCount<WorkloadWorker>
     /// Sends no more, and waits for what it has sent.
     void StopSending();
     void Stop();        //!< sends nothing more and calls nothing more
+
+    /// Counts transactions that a module sends at once, now.
+    /// @return what to call when each of them ends; null if the worker's round has ended
+    std::function<void(bool isSuccess)> CountTransactions(uint32_t count);
 
     const TransactionStatistics& GetStatistics() const;
 
@@ -84,6 +90,7 @@ class WorkloadWorker : public SimpleRefCount<WorkloadWorker>
     void Follow(RateDecision decision); //!< waits as long as it says
     void TakeTurn();
     void Send();
+    std::function<void(bool isSuccess)> BeginTurn(uint32_t count);
     void FinishTurn(const Turn& turn);
     void EndIfDone();
 

@@ -35,6 +35,8 @@ def mistakes_in(arguments):
     name = str(getattr(options, "scenario", ""))
     if not (Path(name).is_file() or Path("scenarios", f"{name}.yaml").is_file()):
         return None
+    if name.startswith("examples/caliper/"):  # a benchmark file, which test_caliper_modules.py runs
+        return None
     settings = [setting for setting in options.settings if not re.search(NOT_HERE, setting)]
     conditions = [condition for flag, condition in zip(arguments, arguments[1:]) if flag in ("--require", "--while")]
     return findings.check(name, settings + [f"require={condition}" for condition in conditions]).errors

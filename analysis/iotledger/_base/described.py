@@ -33,7 +33,7 @@ PROFILE_KEYS = (  # keys that name a profile
 )
 
 FILE_KEYS = (  # keys that name another file
-    "platform.applications[].times", "serve.recording", "traffic.publishers[].times",
+    "platform.applications[].times", "serve.recording", "traffic.publishers[].times", "workload.workspace",
 )
 
 CODE_KEYS = (  # keys that may name a plug-in

@@ -23,9 +23,9 @@ class Parser(argparse.ArgumentParser):
 Commands: TypeAlias = "argparse._SubParsersAction[Parser]"
 
 
-def add_scenario(command: argparse.ArgumentParser, has_jobs: bool = True) -> None:
+def add_scenario(command: argparse.ArgumentParser, has_jobs: bool = True, is_optional: bool = False) -> None:
     """The arguments of commands that run a scenario."""
-    command.add_argument("scenario", metavar="SCENARIO.yaml", type=to_scenario,
+    command.add_argument("scenario", metavar="SCENARIO.yaml", type=to_scenario, nargs="?" if is_optional else None,
                          help="a file, or the name of a bundled scenario, such as quickstart")
     command.add_argument("--set", metavar="KEY=VALUE", action="append", default=[], dest="settings",
                          help="override a key of the scenario, such as keyVerification.devices=50 or "

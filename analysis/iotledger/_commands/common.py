@@ -13,6 +13,7 @@ import os
 import sys
 from typing import Any, Callable
 
+from . import caliper_options
 from .errors import FAILED, BadInput, one_line
 
 JSON_FORMAT = 1  # of what --json prints; it rises if a field goes or changes its meaning
@@ -26,7 +27,8 @@ def load_scenario(options: argparse.Namespace, defaults: str = "") -> Any:
 
     try:
         path = str(options.scenario)
-        scenario = core.Scenario.load_with(path, defaults, "serve") if defaults else relocation.load(core, path)
+        scenario = (core.Scenario.load_with(path, defaults, "serve") if defaults
+                    else caliper_options.load(core, options) or relocation.load(core, path))
         options.set_keys = []  # by their full names
         for setting in options.settings:
             key, equals, value = setting.partition("=")
@@ -74,8 +76,10 @@ def add_json(command: argparse.ArgumentParser) -> None:
 class Printer:
     """Prints the answer of a result as soon as its tables are summed up, and keeps it."""
 
-    def __init__(self, prints_all: bool):
+    def __init__(self, prints_all: bool, prints_rounds: bool = False):
+        """@param prints_rounds whether Caliper's table follows the answer in any case"""
         self._prints_all = prints_all
+        self._prints_rounds = prints_rounds
         self.answer: Any = None
         self.has_failed = False  # whether a point does not meet the scenario's requirement
 
@@ -90,6 +94,11 @@ class Printer:
         if self._prints_all:
             print()
             report.print_summary(tables)
+        elif self._prints_rounds and not tables.caliper.empty:
+            from .._subjects.rounds import Rounds
+
+            print()
+            Rounds().print_summary(tables, summary)
         sys.stdout.flush()  # now, not after the report and the plots
 
 

@@ -11,6 +11,7 @@ import time
 from pathlib import Path
 from typing import Any
 
+from . import caliper_options
 from .arguments import Commands, add_scenario, to_count, to_path
 from .common import add_json, load_scenario, with_json
 from .errors import DONE, FAILED, BadInput, refuse, tell_failures, unwritable, warn
@@ -40,6 +41,7 @@ def add_parser(commands: Commands) -> None:
     find.add_argument("--out", metavar="DIR", type=to_path,
                       help="folder for limit.csv and the trials (default: results/<scenario name>-limit)")
     add_json(find)
+    caliper_options.add(find)
     find.set_defaults(command=with_json(execute), pcap=[])
 
 

@@ -14,6 +14,7 @@ import time
 from pathlib import Path
 from typing import Any
 
+from . import caliper_options
 from .arguments import Commands, add_pcap, add_scenario, to_count, to_path
 from .common import Printer, add_all, add_json, load_scenario, with_json
 from .errors import DONE, FAILED, BadInput, one_line, refuse, tell_failures, unwritable, warn
@@ -27,7 +28,7 @@ def add_parser(commands: Commands) -> None:
         "run", help="run a scenario, or every point of its sweep",
         epilog="Exit code: 0 success; 1 a point does not meet the requirement, a run failed, or no operation "
         "succeeded in any run; 2 bad usage or bad input.")
-    add_scenario(run)
+    add_scenario(run, is_optional=True)
     run.add_argument("--require", metavar="CONDITION", action="append", default=[],
                      help="condition that every run must meet, such as 'p95 latency < 1s and loss < 0.1%%'; "
                      "overrides the key require (doc/ci.rst)")
@@ -56,6 +57,7 @@ def add_parser(commands: Commands) -> None:
     run.add_argument("--export-blocks", metavar="DIR", type=to_path,
                      help="export the ledger's blocks from the first run of each point as block_N.pb "
                      "into DIR, for Fabric's own tools")
+    caliper_options.add(run, has_benchconfig=True)
     run.set_defaults(command=with_json(execute))
 
 
@@ -72,7 +74,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
         raise BadInput("--jobs: expected without --executor, whose workers decide how many runs execute in parallel")
     scenario = load_scenario(options)
     out = options.out or Path("results") / file_name(scenario.name)
-    printer = Printer(options.prints_all)
+    printer = Printer(options.prints_all, options.is_benchmark)
     try:
         if options.require:
             scenario.set("require", json.dumps(" and ".join(options.require), ensure_ascii=False), "--require")
@@ -112,6 +114,8 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     warn(f"--pcap-nodes: no node with packets is called {nodes}, so nothing is recorded for that name"
          for nodes in options.pcap if not fnmatch.filter(recorded, nodes))
     _tell_printed(plan)
+    for log in sorted(out.glob("*/run*/caliper.log"))[:1]:
+        print(f"log:     {log}")
     print(f"results: {out}/\nreport:  {out / 'report.html'}")
     if options.export_blocks:
         print(f"blocks:  {options.export_blocks}/")
@@ -143,10 +147,10 @@ def _faster_way(scenario: Any, needs_packets: bool) -> str:
     return f"about {expected_gain(scenario):.0f} times faster with --set network.fidelity=message (doc/fidelity.rst)"
 
 
-def _keep_source(source: Path, plan: Any) -> None:
+def _keep_source(source: Path | None, plan: Any) -> None:
     """Refuses to write over the scenario that is being run."""
     target = plan.out / "scenario.yaml"
-    if (target.exists() and target.samefile(source)
+    if (source and target.exists() and target.samefile(source)
             and target.read_bytes() not in (plan.scenario_yaml.encode(), plan.inputs.scenario_yaml.encode())):
         raise BadInput(f"{plan.out}: expected an output folder without the scenario itself; "
                        "choose another with --out")

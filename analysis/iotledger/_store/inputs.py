@@ -8,6 +8,7 @@ A resolved scenario names files by absolute paths. A stored one names the copies
     inputs/DIGEST/board.yaml    a profile, a file of times, or recorded rates; other contents have another folder
     inputs/DIGEST/contract/     the sources of a real chaincode, or its executable
     inputs/code/plant.py        the modules of one root, with those that they import; further roots are code2, code3
+    inputs/DIGEST/workspace/    the files of a Caliper workspace that its modules use
     inputs/.copies.json         the files that were copied here, with their SHA-256; no others are ever removed
     recording.bin               what `serve` has recorded
 
@@ -29,7 +30,7 @@ import uuid
 from pathlib import Path, PurePath
 from typing import Iterable, Iterator, Mapping, NamedTuple
 
-from . import manifest, mentions, modules, programs
+from . import manifest, mentions, modules, programs, workspaces
 from .mentions import CODE, MARK, PROFILE, PROGRAM, TEMPLATE, Mention, Place
 
 FOLDER = "inputs"
@@ -53,6 +54,7 @@ class Input(NamedTuple):
     source: Path  # of a pathTemplate, with its marks
     digest: str  # SHA-256
     copies: Mapping[str, Path]  # the sources of files in the result folder, by their names there
+    notes: Mapping[str, bytes] = {}  # further files there, with their contents
 
     def origin(self, folder: Path) -> str:
         """Where it is, seen from a result folder. That stays the same when a whole study is moved."""
@@ -111,7 +113,8 @@ class Inputs:
         self._roots: dict[str, str] = {}  # the folder of copies, by root
         self._known: dict[tuple[str, str], Input | None] = {}  # by key and value
         self._has_recording = is_single  # whether the name RECORDING is taken
-        self._by_text = {text: self._find(text) for text in (scenario_yaml, *points)}
+        self._texts = (scenario_yaml, *points)
+        self._by_text = {text: self._find(text) for text in self._texts}
 
     def of(self, scenario_yaml: str) -> Mapping[Place, Input]:
         """The files of one of the resolved scenarios."""
@@ -139,6 +142,9 @@ class Inputs:
         """Makes the copies that a result folder lacks."""
         sources = {name: source for own in self._all() for name, source in own.copies.items()}
         copied = [name for name, source in sources.items() if _copy(source, folder / name)]
+        for name, data in (note for own in self._all() for note in own.notes.items()):
+            _write(folder / name, data)
+            copied.append(name)
         _note_copies(folder, [name for name in copied if name != RECORDING])
         for name, text in self.modules.items():
             _add_module(name, text, self.roots(folder))
@@ -197,8 +203,20 @@ class Inputs:
         return Input(CODE, mention.value, f"{part}/{name}:{attribute}", found.path, digest_of(CODE, found.path),
                      {f"{part}/{own}": found.root / own for own in names})
 
+    def _read_workspace(self, mention: Mention) -> Input:
+        source = Path(mention.value)
+        files = {os.path.relpath(own, source): own for own in workspaces.find_files(source, self._texts)}
+        digest = hashlib.sha256(repr({name: manifest.file_digest(own) for name, own in files.items()}).encode())
+        depth = max([1, *(PurePath(name).parts.count("..") for name in files)])  # for files outside of it
+        stored = f"{FOLDER}/{digest.hexdigest()[:12]}{'/workspace' * depth}"
+        return Input(mention.kind, mention.value, stored, source, digest.hexdigest(),
+                     {os.path.normpath(f"{stored}/{name}"): own for name, own in files.items()},
+                     {f"{stored}/{workspaces.ORIGIN}": workspaces.describe_origin(source, files)})
+
     def _read_data(self, mention: Mention) -> Input | None:
         source = Path(mention.value)
+        if mention.key == workspaces.KEY and source.is_absolute():
+            return self._read_workspace(mention)
         if not source.is_absolute():
             if mention.kind != PROFILE or not (own := os.environ.get(manifest.OWN_PROFILES)):
                 return None

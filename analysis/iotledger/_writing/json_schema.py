@@ -130,6 +130,8 @@ class _Maker:
         entry = _ref(f"{key}[]") if f"{key}[]" in self.fields else {"type": SCALAR}
         if key == "sweep":
             return [self._sweep()]
+        if key == "workload.network":  # a path, or the file's contents
+            return [{"type": ["string", "object", "null"]}]
         if shape in ("scalar", "profile", "file"):
             return [_scalar(row["type"], row)]
         if shape in ("map", "named"):

@@ -40,6 +40,7 @@ WRITTEN = {
     "rounds[].label": "create", "rounds[].description": "Creates the assets", "rounds[].operation": "CreateAsset",
     "rounds[].operations": "{ CreateAsset: 1, ReadAsset: 4 }", "rounds[].arguments": "{ assets: 100 }",
     "txNumber": "100", "txDuration": "30s", "rateControl": RATE_CONTROL, "workload.caliper": "benchmark.yaml",
+    "workload.workspace": "my-benchmarks", "workload.network": "network.yaml", "rounds[].module": "workloads/create.js",
     "workload.modules": "{ workloads/create.js: CreateAsset }", "operations.*.function": "ReadAsset",
     "workload.operations": "{ get: { function: ReadAsset, arguments: [asset1], readOnly: true } }",
     "operations.*.arguments": "['asset${index}']", "pairs": "[[1, 2], [2, 3]]", "topics[].name": "T1",

@@ -232,7 +232,7 @@ ChildProcess::ChildProcess(const ProgramCommand& command, const ProgramLog& log)
     m_leader = Spawn({{"/bin/sh", "-c", GUARD}, "/"}, input.Get(), log.GetDescriptor(), 0);
     try
     {
-        m_child = Spawn(command, -1, log.GetDescriptor(), m_leader);
+        m_child = Spawn(command, command.input, log.GetDescriptor(), m_leader);
     }
     catch (const ProgramError&)
     {
@@ -256,6 +256,15 @@ ChildProcess::Kill() const
         Reap(m_child);
     }
     Reap(m_leader);
+}
+
+void
+ChildProcess::Interrupt() const
+{
+    if (!m_status)
+    {
+        kill(m_child, SIGINT);
+    }
 }
 
 std::string

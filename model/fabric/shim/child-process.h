@@ -27,6 +27,7 @@ struct ProgramCommand
     std::vector<std::string> arguments;               //!< the first is a path, or is found on PATH
     std::string folder;                               //!< its current one
     std::map<std::string, std::string> environment{}; //!< in addition to that of this process
+    int input{-1}; //!< descriptor that becomes its standard input; negative: none
 };
 
 /// What real processes print, in a temporary file without a name. Internal.
@@ -61,6 +62,8 @@ class ChildProcess
 
     ChildProcess(const ChildProcess&) = delete;
     ChildProcess& operator=(const ChildProcess&) = delete;
+
+    void Interrupt() const; //!< sends it SIGINT, unless GetEnd has found its end
 
     /// @return how it has ended, such as "exit code 1"; empty while it runs
     std::string GetEnd();

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import random
+import shutil
 from pathlib import Path
 from typing import Any
 
@@ -25,6 +26,8 @@ OPERATIONS = {
 REAL_CHAINCODE = Path(__file__).resolve().parents[1] / "fake_chaincode.py"  # it has a function of every name
 MOST_TRANSACTIONS = 60  # of a round
 RECORDING = "first-<C>"  # of a round that is replayed, for each worker
+WORKSPACE = Path(__file__).resolve().parents[3] / "examples" / "caliper"
+MOST_PROCESSES = 4  # workers that run a workload module
 
 
 class LedgerDraw(Draw):
@@ -59,6 +62,13 @@ class LedgerDraw(Draw):
             base["fabric.chaincodeProcess"] = source.choice(("per-peer", "per-organization", "shared"))
             base["workload.operations"] = {
                 name: {"function": name, "arguments": ["key${number}"]} for name in self.known}
+        last = base["workload.rounds"][-1]
+        is_plain = base["fabric.chaincode"] == chaincode and last.get("operation") == "DeleteAsset"
+        if is_plain and self.workers <= MOST_PROCESSES and shutil.which("node"):
+            for key in ("operation", "txPerTurn", "readOnly"):  # a workload module takes their place
+                last.pop(key, None)
+            last.update(module="workloads/transfer.js", arguments={"assets": 3})
+            base["workload.workspace"] = str(WORKSPACE)
         super().__init__(source, base)
         self.peers = [f"peer{peer}.{organization['name'].lower()}"
                       for organization in self.organizations

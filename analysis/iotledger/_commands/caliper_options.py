@@ -1,0 +1,158 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The arguments with which `run` and `find` take a Caliper workspace instead of a scenario.
+
+They become the keys `workload.caliper`, `workload.workspace`, `workload.network` and `fabric.chaincode`.
+"""
+
+from __future__ import annotations
+
+import argparse
+import json
+import os
+import re
+from pathlib import Path
+from typing import Any
+
+from .arguments import to_path
+from .errors import BadInput, warn
+
+SOURCE = "command line"
+LARGEST = 1 << 20  # [B] of a file that is looked into
+# Of a scenario that the arguments alone describe. The test network of fabric-samples uses TLS.
+NETWORK = {"fidelity": "message", "transport": "tls"}
+
+
+def add(command: argparse.ArgumentParser, has_benchconfig: bool = False) -> None:
+    """Adds the arguments. @param has_benchconfig whether the benchmark file may be named as Caliper does"""
+    group = command.add_argument_group(
+        "Caliper", "A Caliper benchmark file can take the place of the scenario (doc/caliper.rst).")
+    group.add_argument("--chaincode", metavar="[ID=]PATH", action="append", default=[],
+                       help="folder, executable or address of the chaincode; repeat it with the contract's ID for "
+                       "each further chaincode")
+    group.add_argument("--caliper-workspace", metavar="DIR", type=to_path,
+                       help="folder that the paths of modules and of the next options are relative to (default: the "
+                       "current folder, or else the closest one above the benchmark file that has its modules)")
+    group.add_argument("--caliper-networkconfig", metavar="FILE", type=to_path,
+                       help="network file with the channels, contracts and identities (default: that in the "
+                       "workspace's caliper.yaml, or the only one for Fabric in networks/)")
+    if has_benchconfig:
+        group.add_argument("--caliper-benchconfig", metavar="FILE", type=to_path,
+                           help="benchmark file; a scenario given with it describes the network")
+        for flag in ("--caliper-flow-only-test", "--caliper-fabric-gateway-enabled"):  # of Caliper's usual commands
+            group.add_argument(flag, action="store_true", help=argparse.SUPPRESS)
+
+
+def load(core: Any, options: argparse.Namespace) -> Any | None:
+    """The scenario that the arguments describe; None if they only name a scenario file.
+
+    It sets `options.is_benchmark`. @param core the module `iotledger._core`
+    """
+    scenario, benchmark = options.scenario, getattr(options, "caliper_benchconfig", None)
+    workspace, network = getattr(options, "caliper_workspace", None), getattr(options, "caliper_networkconfig", None)
+    if workspace and not workspace.is_dir():
+        raise BadInput(f"--caliper-workspace: expected a folder, got '{workspace}'")
+    home = workspace or Path()
+    if benchmark:
+        benchmark = home / benchmark
+    elif scenario and _is_benchmark(scenario):
+        scenario, benchmark = None, scenario
+    elif not scenario:
+        if not (benchmark := _configured(home, "benchconfig")):
+            raise BadInput("iot-ledger run: the following arguments are required: SCENARIO.yaml"
+                           + " or --caliper-benchconfig" * bool(workspace or network or options.chaincode))
+    options.is_benchmark = bool(benchmark)
+    if benchmark:
+        workspace = workspace or _find_workspace(benchmark)
+    if network:
+        network = (workspace or home) / network
+    elif benchmark:
+        network = _find_network(workspace)
+    files = {"workload.caliper": benchmark, "workload.workspace": workspace, "workload.network": network}
+    keys = {key: os.path.abspath(path) for key, path in files.items() if path}
+    keys.update(_chaincode_keys(getattr(options, "chaincode", [])))
+    if not keys:
+        return None
+    if scenario:
+        loaded = core.Scenario.load_with(str(scenario), json.dumps(_nested(keys), ensure_ascii=False), SOURCE)
+        for key, value in keys.items():  # they override the file
+            loaded.set(key, json.dumps(value, ensure_ascii=False), SOURCE)
+        return loaded
+    if "fabric.chaincode" not in keys and not any(own.startswith("fabric.chaincode") for own in options.settings):
+        warn(["no --chaincode: the modules call the built-in asset-transfer-basic"])
+    written = {"name": benchmark.stem, "network": NETWORK, "fabric": {}, **_nested(keys)}
+    return core.Scenario.parse(json.dumps(written, ensure_ascii=False), SOURCE)
+
+
+def _chaincode_keys(values: list[str]) -> dict[str, str]:
+    keys: dict[str, str] = {}
+    for value in values:
+        named = None if os.path.exists(value) else re.fullmatch(r"([\w-]+)=(.+)", value)
+        name, source = named.groups() if named else ("", value)
+        source = os.path.abspath(source) if os.path.exists(source) else source
+        if not keys:
+            keys = {"fabric.chaincode": source, **({"fabric.chaincodeName": name} if name else {})}
+        elif name:
+            keys[f"fabric.chaincodes.{name}.chaincode"] = source
+        else:
+            raise BadInput(f"--chaincode: expected ID=PATH for each chaincode after the first, got '{value}'")
+    return keys
+
+
+def _nested(keys: dict[str, str]) -> dict[str, Any]:
+    top: dict[str, Any] = {}
+    for key, value in keys.items():
+        *steps, last = key.split(".")
+        inner = top
+        for step in steps:
+            inner = inner.setdefault(step, {})
+        inner[last] = value
+    return top
+
+
+def _peek(path: Path, word: bytes, *keys: str | int) -> Any:
+    """A value in a YAML file that contains this word; None if there is none. The simulator reports what is wrong."""
+    try:
+        data = path.read_bytes() if path.is_file() and path.stat().st_size <= LARGEST else b""
+    except OSError:
+        return None
+    if word not in data.replace(b"\0", b""):  # it may be UTF-16
+        return None
+    import yaml
+
+    try:
+        value = yaml.safe_load(data)
+        for key in keys:
+            value = value[key]
+    except (yaml.YAMLError, ValueError, LookupError, TypeError, RecursionError):
+        return None
+    return value
+
+
+def _is_benchmark(path: Path) -> bool:
+    return _peek(path, b"rounds", "test", "rounds") is not None
+
+
+def _configured(workspace: Path, name: str) -> Path | None:
+    """A file that Caliper's runtime configuration names."""
+    path = _peek(workspace / "caliper.yaml", name.encode(), "caliper", name)
+    return workspace / path if isinstance(path, str) else None
+
+
+def _find_workspace(benchmark: Path) -> Path:
+    module = _peek(benchmark, b"module", "test", "rounds", 0, "workload", "module")
+    folders = (Path(), *Path(os.path.abspath(benchmark)).parents) if isinstance(module, str) else ()
+    return next((own for own in folders if any(map(os.path.exists, (own / module, own / f"{module}.js")))), Path())
+
+
+def _find_network(workspace: Path) -> Path | None:
+    if configured := _configured(workspace, "networkconfig"):
+        return configured
+    paths = (path for pattern in ("*", "*/*") for path in sorted(workspace.glob(f"networks/{pattern}")))
+    found = [path for path in paths if path.suffix.lower() in (".yaml", ".yml", ".json")
+             and _peek(path, b"channelName", "caliper", "blockchain") == "fabric"]
+    if len(found) > 1:
+        warn([f"{workspace / 'networks'}: none of its {len(found)} network files is used; "
+              "choose one with --caliper-networkconfig"])
+    return found[0] if len(found) == 1 else None

@@ -1,0 +1,486 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "module-workers.h"
+
+#include "ns3/default-epoch.h"
+#include "ns3/module-process.h"
+#include "ns3/pem-encoding.h"
+#include "ns3/scenario-point.h"
+#include "ns3/scenario-quantity.h"
+#include "ns3/scenario-schema.h"
+#include "ns3/simulator.h"
+
+#include <algorithm>
+#include <fstream>
+#include <iomanip>
+#include <limits>
+#include <nlohmann/json.hpp>
+#include <sstream>
+#include <stdexcept>
+#include <utility>
+
+namespace ns3
+{
+namespace iotledger
+{
+namespace
+{
+
+SharedBytes
+DecodeModuleBytes(const nlohmann::json& text)
+{
+    return DecodeBase64(text.get<std::string>()).value_or(SharedBytes());
+}
+
+TransactionRequest
+DecodeModuleRequest(const nlohmann::json& asked)
+{
+    TransactionRequest request;
+    asked.at("channel").get_to(request.channel);
+    asked.at("chaincode").get_to(request.chaincode);
+    asked.at("isReadOnly").get_to(request.isReadOnly);
+    asked.at("endorsers").get_to(request.endorsingOrganizations);
+    request.arguments.emplace_back(asked.at("function").get<std::string>());
+    for (const auto& argument : asked.at("arguments"))
+    {
+        request.arguments.push_back(DecodeModuleBytes(argument));
+    }
+    for (const auto& entry : asked.at("transient"))
+    {
+        request.transient[DecodeModuleBytes(entry.at(0)).ToString()] =
+            DecodeModuleBytes(entry.at(1)).ToString();
+    }
+    return request;
+}
+
+} // namespace
+
+/// The requests of one call of sendRequests.
+struct ModuleWorkers::Batch
+{
+    uint32_t worker;
+    nlohmann::json event; //!< that hands the results to the module
+    std::size_t unfinished;
+    std::function<void(bool isSuccess)> counted; //!< null: they do not count for the round
+};
+
+ModuleWorkers::ModuleWorkers(const ScenarioPoint& scenario,
+                             const FabricNetwork& network,
+                             const FabricNetwork::Settings& settings,
+                             WorkloadRun& workload,
+                             LedgerSubmitter& submitter)
+    : m_scenario(scenario),
+      m_network(network),
+      m_settings(settings),
+      m_workload(workload),
+      m_submitter(submitter),
+      m_names(CaliperNetwork::Read(scenario.Find("workload.network"))),
+      m_seeds(CreateObject<UniformRandomVariable>())
+{
+    if (m_names.invokers.size() > 1)
+    {
+        ShareIdentities();
+    }
+}
+
+ModuleWorkers::~ModuleWorkers() = default;
+
+void
+ModuleWorkers::SetStepEndedCallback(std::function<void(const std::string&)> ended)
+{
+    m_stepEnded = std::move(ended);
+}
+
+int64_t
+ModuleWorkers::AssignStreams(int64_t stream)
+{
+    m_seeds->SetStream(stream);
+    return 1;
+}
+
+void
+ModuleWorkers::Initialize(uint32_t round, std::function<void()> done)
+{
+    const auto& rounds = m_scenario.Get<LedgerSettings>().workload.rounds;
+    m_round = round;
+    m_counted = AddPhase("");
+    m_uncounted = AddPhase("-prepare");
+    m_isInitializing = true;
+    if (m_workers.empty())
+    {
+        StartProcesses();
+    }
+    // Caliper does not know the rounds that workload.modules inserts to prepare others.
+    const auto index = std::count_if(rounds.begin(), rounds.begin() + round, [](const auto& own) {
+        return own.isReported || !own.module.empty();
+    });
+    RunStep({{"type", "initialize"},
+             {"module", rounds[round].module},
+             {"round", index},
+             {"arguments", rounds[round].arguments}},
+            std::move(done));
+}
+
+void
+ModuleWorkers::SubmitTransaction(uint32_t worker)
+{
+    // Far more than a module that samples or waits needs, and some seconds of real time.
+    constexpr uint64_t MOST_IDLE_TURNS = 20'000;
+    if (!m_isStopped && m_counted->round.txNumber > 0 &&
+        ++m_workers[worker].idleTurns > MOST_IDLE_TURNS)
+    {
+        Fail(worker,
+             "submitTransaction was called " + std::to_string(MOST_IDLE_TURNS) +
+                 " times in a row without a request, so the round cannot reach its txNumber");
+    }
+    Tell(worker, {{"type", "submit"}});
+}
+
+void
+ModuleWorkers::CleanUp(std::function<void()> done)
+{
+    RunStep({{"type", "cleanup"}}, std::move(done));
+}
+
+void
+ModuleWorkers::Stop()
+{
+    m_isStopped = true;
+    for (auto& worker : m_workers)
+    {
+        worker.timer.Cancel();
+        worker.process.reset();
+    }
+}
+
+void
+ModuleWorkers::EndStep()
+{
+    const auto done = std::exchange(m_stepDone, nullptr);
+    if (!done)
+    {
+        return;
+    }
+    m_stepEnded(m_uncounted->round.label);
+    if (std::exchange(m_isInitializing, false))
+    {
+        m_uncounted = AddPhase("-cleanup");
+        if (!m_isStopped)
+        {
+            done();
+        }
+        return;
+    }
+    const auto& rounds = m_scenario.Get<LedgerSettings>().workload.rounds;
+    if (m_round + 1 == rounds.size())
+    {
+        Stop(); // or a timer that a module has left would go on sending
+    }
+    done();
+}
+
+const std::string&
+ModuleWorkers::GetFailure() const
+{
+    return m_failure;
+}
+
+const std::vector<std::string>&
+ModuleWorkers::GetWarnings() const
+{
+    return m_warnings;
+}
+
+void
+ModuleWorkers::WriteLog(const std::string& path) const
+{
+    if (!m_log.empty() && !(std::ofstream(path, std::ios::binary) << m_log << std::flush))
+    {
+        throw std::runtime_error(path + ": cannot write: the modules' log");
+    }
+}
+
+/// Gives the n-th client that each worker has in an organization the same identity, because all
+/// of Caliper's workers share the identities of the network file.
+void
+ModuleWorkers::ShareIdentities() const
+{
+    std::map<std::pair<uint32_t, std::string>, uint32_t> counts; // by worker and MSP
+    std::map<std::pair<uint32_t, std::string>, std::shared_ptr<const FabricSigner>> signers;
+    std::size_t client = 0;
+    for (const auto& participant : m_network.GetParticipants())
+    {
+        if (participant.role != "client")
+        {
+            continue;
+        }
+        const auto& own = participant.environment.signer;
+        const auto& msp = own->GetIdentity().GetMspId();
+        const uint32_t place = counts[{client % m_settings.workers, msp}]++;
+        m_network.GetClients()[client++]->SetSigner(
+            *signers.try_emplace({place, msp}, own).first->second);
+    }
+}
+
+/// @return the fields of the event `start` that are the same for all workers.
+nlohmann::json
+ModuleWorkers::DescribeNetwork() const
+{
+    nlohmann::json start{{"type", "start"},
+                         {"workspace", m_scenario.GetText("workload.workspace")},
+                         {"epoch", DEFAULT_EPOCH},
+                         {"workers", m_settings.workers},
+                         {"channels", m_settings.channels},
+                         {"namedChannels", m_names.channels},
+                         {"contracts", nlohmann::json::array()},
+                         {"invokers", nlohmann::json::array()}};
+    for (const auto& [alias, id, channel] : m_names.contracts)
+    {
+        start["contracts"].push_back({{"alias", alias}, {"id", id}, {"channel", channel}});
+    }
+    for (const auto& [msp, name] : m_names.invokers)
+    {
+        start["invokers"].push_back({{"msp", msp}, {"name", name}});
+    }
+    for (const auto& deployment : m_settings.deployments)
+    {
+        start["chaincodes"].push_back(deployment.name);
+    }
+    for (const auto& own : m_settings.organizations)
+    {
+        start["organizations"].push_back({{"name", own.name}, {"msp", own.GetMspId()}});
+    }
+    std::size_t number = 0;
+    for (const auto& client : m_network.GetClients())
+    {
+        start["clients"].push_back(
+            {{"number", number},
+             {"worker", number % m_settings.workers},
+             {"msp", client->GetIdentity().GetMspId()},
+             {"channel", m_network.GetChannels(client->GetIdentity()).at(0)}});
+        ++number;
+    }
+    return start;
+}
+
+void
+ModuleWorkers::StartProcesses()
+{
+    const std::string key = "workload.moduleTimeout";
+    const Time timeout = m_scenario.Find(key)
+                             ? m_scenario.GetTime(key)
+                             : *quantity::ParseTime(ScenarioSchema::Get(key).GetDefault());
+    m_workers.resize(m_settings.workers);
+    for (uint32_t worker = 0; worker < m_workers.size() && !m_isStopped; ++worker)
+    {
+        try
+        {
+            m_workers[worker].process = std::make_unique<ModuleProcess>(timeout);
+        }
+        catch (const ProgramError& error)
+        {
+            Fail(worker, error.what());
+        }
+    }
+    auto start = DescribeNetwork();
+    for (uint32_t worker = 0; worker < m_workers.size(); ++worker)
+    {
+        constexpr uint32_t MOST = std::numeric_limits<int32_t>::max();
+        start["worker"] = worker;
+        start["seed"] = {m_seeds->GetInteger(0, MOST), m_seeds->GetInteger(0, MOST)};
+        Tell(worker, start);
+    }
+}
+
+/// @param suffix of the round's label
+ModuleWorkers::Phase*
+ModuleWorkers::AddPhase(const std::string& suffix)
+{
+    const auto& rounds = m_scenario.Get<LedgerSettings>().workload.rounds;
+    auto& phase = m_phases.emplace_back(Phase{rounds[m_round]});
+    auto& label = phase.round.label;
+    const auto hasLabel = [&label](const RoundSpec& other) { return other.label == label; };
+    while (!suffix.empty() && std::any_of(rounds.begin(), rounds.end(), hasLabel))
+    {
+        label += suffix;
+    }
+    return &phase;
+}
+
+void
+ModuleWorkers::RunStep(const nlohmann::json& event, std::function<void()> done)
+{
+    m_stepDone = std::move(done);
+    m_workersInStep = m_workers.size();
+    for (uint32_t worker = 0; worker < m_workers.size(); ++worker)
+    {
+        m_workers[worker].idleTurns = 0;
+        Tell(worker, event);
+    }
+}
+
+void
+ModuleWorkers::Tell(uint32_t worker, nlohmann::json event)
+{
+    if (m_isStopped)
+    {
+        return;
+    }
+    event["now"] = Simulator::Now().GetNanoSeconds();
+    try
+    {
+        auto& process = *m_workers[worker].process;
+        const auto line = event.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+        const auto answer = nlohmann::json::parse(process.Exchange(line));
+        HandleAnswer(worker, answer);
+    }
+    catch (const ProgramError& error)
+    {
+        Fail(worker, error.what());
+    }
+    catch (const nlohmann::json::exception& error)
+    {
+        Fail(worker, std::string("its process gave an invalid answer: ") + error.what());
+    }
+}
+
+void
+ModuleWorkers::HandleAnswer(uint32_t worker, const nlohmann::json& answer)
+{
+    AddToLog(worker, answer.value("printed", ""));
+    if (answer.contains("error"))
+    {
+        Fail(worker, answer.at("error").get<std::string>());
+        return;
+    }
+    if (answer.contains("warning") && m_warnings.empty())
+    {
+        m_warnings.push_back(DescribePlace(worker) + ": cleanupWorkloadModule failed: " +
+                             answer.at("warning").get<std::string>());
+    }
+    SetTimer(worker, answer);
+    if (answer.contains("batches"))
+    {
+        for (const auto& batch : answer.at("batches"))
+        {
+            SendBatch(worker, batch);
+        }
+    }
+    if (answer.contains("isDone") && --m_workersInStep == 0)
+    {
+        // A client may be in the middle of reporting a result, and the step's end disconnects it.
+        Simulator::ScheduleNow([this] { EndStep(); });
+    }
+}
+
+void
+ModuleWorkers::SetTimer(uint32_t worker, const nlohmann::json& answer)
+{
+    auto& own = m_workers[worker];
+    if (!answer.contains("wake"))
+    {
+        own.timer.Cancel();
+        return;
+    }
+    const Time wake = std::max(NanoSeconds(answer.at("wake").get<int64_t>()), Simulator::Now());
+    if (own.timer.IsExpired() || wake != own.wake)
+    {
+        own.timer.Cancel();
+        own.wake = wake;
+        own.timer = Simulator::Schedule(wake - Simulator::Now(), [this, worker] {
+            m_workers[worker].timer = EventId();
+            Tell(worker, {{"type", "timer"}});
+        });
+    }
+}
+
+void
+ModuleWorkers::SendBatch(uint32_t worker, const nlohmann::json& asked)
+{
+    const auto& requests = asked.at("requests");
+    const auto count = static_cast<uint32_t>(requests.size());
+    const auto batch = std::make_shared<Batch>(
+        Batch{worker,
+              nlohmann::json{{"type", "results"}, {"number", asked.at("number")}},
+              count,
+              m_workload.CountTransactions(worker, count)});
+    Phase& phase = batch->counted ? *m_counted : *m_uncounted;
+    m_workers[worker].idleTurns = 0;
+    for (std::size_t index = 0; index < count; ++index)
+    {
+        const auto client = requests[index].at("client").get<std::size_t>();
+        WorkloadTransaction transaction;
+        transaction.round = m_round;
+        transaction.worker = worker;
+        transaction.indexInRound = phase.sent++;
+        m_submitter.Send(phase.round,
+                         transaction,
+                         static_cast<uint32_t>(client % m_network.GetClients().size()),
+                         DecodeModuleRequest(requests[index]),
+                         [this, batch, index](const TransactionResult& result) {
+                             HandleResult(*batch, index, result);
+                         });
+    }
+}
+
+void
+ModuleWorkers::HandleResult(Batch& batch, std::size_t index, const TransactionResult& result)
+{
+    batch.event["results"][index] = {{"id", result.transactionId},
+                                     {"isSuccess", result.IsSuccess()},
+                                     {"ended", Simulator::Now().GetNanoSeconds()},
+                                     {"payload", EncodeBase64(result.payload.ToString())},
+                                     {"code", result.code},
+                                     {"error", result.error}};
+    // The module hears first: what it sends in response keeps its round from ending.
+    if (--batch.unfinished == 0)
+    {
+        Tell(batch.worker, std::move(batch.event));
+    }
+    if (batch.counted)
+    {
+        batch.counted(result.IsSuccess());
+    }
+}
+
+void
+ModuleWorkers::AddToLog(uint32_t worker, const std::string& text)
+{
+    constexpr std::size_t LONGEST = 16 << 20; // [B]
+    if (text.empty() || m_log.size() > LONGEST)
+    {
+        return;
+    }
+    std::ostringstream prefix;
+    prefix << std::fixed << std::setprecision(6) << Simulator::Now().GetSeconds() << " s worker "
+           << worker << ": ";
+    std::istringstream lines(text);
+    for (std::string line; m_log.size() <= LONGEST && std::getline(lines, line);)
+    {
+        m_log.append(prefix.str()).append(line, 0, LONGEST).append("\n");
+    }
+    m_log +=
+        m_log.size() > LONGEST ? "The rest is omitted, because the log has reached 16 MB.\n" : "";
+}
+
+std::string
+ModuleWorkers::DescribePlace(uint32_t worker) const
+{
+    return "workload module " + m_counted->round.module + ", round " + m_counted->round.label +
+           ", worker " + std::to_string(worker);
+}
+
+void
+ModuleWorkers::Fail(uint32_t worker, const std::string& reason)
+{
+    m_failure = DescribePlace(worker) + ": " + reason;
+    Stop();
+    Simulator::Stop();
+}
+
+} // namespace iotledger
+} // namespace ns3

@@ -1,0 +1,275 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Caliper workload modules that run in Node.js: held to the operations that describe them, to what they print, and
+to the rules of Caliper 0.6's worker."""
+
+import json
+import os
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import iotledger as il
+import pandas as pd
+import pytest
+import yaml
+
+pytestmark = pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js")
+
+EXAMPLE = Path(__file__).parents[2] / "examples" / "caliper"
+LEDGER = {"organizations": [{"name": "Org1", "peers": 1}], "orderers": 1, "BatchTimeout": "200ms"}
+MODULE = """\
+const { WorkloadModuleBase, CaliperUtils } = require('@hyperledger/caliper-core');
+const call = (contractFunction, ...contractArguments) => ({ contractId: 'basic', contractFunction, contractArguments });
+const create = (id) => call('CreateAsset', id, 'blue', '5', 'Ada', '300');
+const say = (value) => console.log(JSON.stringify(value));
+let count = 0;
+module.exports.createWorkloadModule = () => new (class extends WorkloadModuleBase {
+    send(requests) { return this.sutAdapter.sendRequests(requests); }
+    async initializeWorkloadModule(...all) { await super.initializeWorkloadModule(...all); %s }
+    async submitTransaction() { %s }
+    async cleanupWorkloadModule() { %s }
+})();
+"""
+CREATE = "await this.send(create(`a${this.workerIndex}_${count++}`));"
+
+
+def rate(tps):
+    return {"type": "fixed-rate", "opts": {"tps": tps}}
+
+
+def scenario(folder, submit=CREATE, initialize="", clean_up="", rounds=({},), fabric=LEDGER, **workload):
+    (folder / "load.js").write_text(MODULE % (initialize, submit, clean_up))
+    rounds = [{"label": f"r{number}", "module": "load.js", "rateControl": rate(10),
+               **({} if "txDuration" in own else {"txNumber": 4}), **own} for number, own in enumerate(rounds)]
+    return {"network": {"fidelity": "message"}, "fabric": fabric,
+            "workload": {"workspace": str(folder), "rounds": rounds, **workload}}
+
+
+def run(folder, written, **options):
+    """The result, and what the modules have said: time, worker and value."""
+    out = folder / f"out{len(list(folder.glob('out*')))}"
+    result = il.run(written, out=out, **options)
+    lines = (out / "caliper.log").read_text().splitlines() if (out / "caliper.log").exists() else []
+    words = [line.split(" ", 4) for line in lines if "[connector]" not in line]
+    return result, [(float(own[0]), int(own[3][:-1]), json.loads(own[4])) for own in words]
+
+
+def command(folder, *arguments):
+    return subprocess.run([sys.executable, "-m", "iotledger", *map(str, arguments)], cwd=folder, text=True,
+                          capture_output=True, check=False)
+
+
+def workers_in(folder):
+    """The processes whose current folder this is."""
+    def is_in(process):
+        try:
+            return os.readlink(process / "cwd") == str(folder)
+        except OSError:
+            return False
+
+    return [own.name for own in Path("/proc").glob("[0-9]*") if is_in(own)]
+
+
+@pytest.mark.parametrize("fidelity, control", [
+    ("message", {"type": "fixed-load", "opts": {"transactionLoad": 4}}), ("packet", rate(20))])
+def test_a_module_gives_the_times_of_the_operation_that_describes_it(tmp_path, fidelity, control):
+    submit = "await this.send(create(`asset${count++ * this.totalWorkers + this.workerIndex}`));"
+    written = scenario(tmp_path, submit, rounds=[{"txNumber": 12, "rateControl": control}], workers=2, clients=2)
+    written["network"]["fidelity"] = fidelity
+    real, _ = run(tmp_path, written)
+    workload = written["workload"]
+    del workload["workspace"], workload["rounds"][0]["module"]
+    workload["rounds"][0]["operation"] = "CreateAsset"
+    workload["operations"] = {
+        "CreateAsset": {"function": "CreateAsset", "arguments": ["asset${index}", "blue", "5", "Ada", "300"]}}
+    described, _ = run(tmp_path, written)
+
+    assert real.caliper["Succ"].tolist() == [12]
+    pd.testing.assert_frame_equal(real.transactions, described.transactions)
+    pd.testing.assert_frame_equal(real.caliper, described.caliper)
+
+
+def test_only_the_requests_of_the_round_itself_count_and_the_module_gets_their_results(tmp_path):
+    result, said = run(tmp_path, scenario(
+        tmp_path, initialize="await this.send([create('a'), create('b')]);", rounds=[{"txNumber": 3}],
+        submit="""const all = await this.send(['a', 'b', 'absent'].map(
+                      (id) => ({ ...call('ReadAsset', id), readOnly: true })));
+                  say(all.map((own) => [own.GetStatus(), own.GetResult().length && JSON.parse(own.GetResult()).ID]));
+                  const last = await this.send(create('c'));
+                  say([last.GetID().length, last.GetTimeFinal() - last.GetTimeCreate()]);""",
+        clean_up="this.send(call('DeleteAsset', 'a'));"))
+
+    rows = result.transactions
+    assert rows.groupby("round", sort=False, observed=True).size().to_dict() == {
+        "r0-prepare": 2, "r0": 4, "r0-cleanup": 1}  # the call that reaches txNumber goes on
+    assert result.caliper[["Name", "Succ", "Fail"]].values.tolist() == [["r0", 3, 1]]
+    assert said[0][2] == [["success", "a"], ["success", "b"], ["failed", 0]]
+    written = rows.query("round == 'r0' and kind == 'write'").iloc[0]
+    assert said[1][2] == [64, pytest.approx(written["latency_s"] * 1e3, abs=1)]
+    assert rows.iloc[-1]["code"] == "VALID"
+    assert rows.query("round == 'r0-prepare'")["end_s"].max() <= rows.query("round == 'r0'")["submit_s"].min()
+
+
+def test_clocks_and_timers_are_simulated_and_each_worker_keeps_its_own_globals(tmp_path):
+    initialize = """const began = Date.now();
+        const ticks = [];
+        const ticker = setInterval(() => ticks.push(Date.now() - began), 4000);
+        await CaliperUtils.sleep(10000);
+        clearInterval(ticker);
+        await require('timers/promises').setTimeout(500);
+        const size = (await require('fs').promises.readFile('load.js')).length;
+        say([this.workerIndex, this.roundIndex, count, ticks, Date.now() - began, size > 0,
+             new Date().toISOString()]);"""
+    _, said = run(tmp_path, scenario(tmp_path, initialize=initialize, rounds=[{}, {}], workers=2))
+
+    assert [own[2][:3] for own in said] == [[0, 0, 0], [1, 0, 0], [0, 1, 2], [1, 1, 2]]
+    for time, _, (*_, ticks, passed, has_read, date) in said:
+        assert (ticks, passed, has_read) == ([4000, 8000], 10500, True)
+        since = pd.Timestamp(date) - pd.Timestamp("2026-01-01T00:00Z")
+        assert since.total_seconds() == pytest.approx(time, abs=2e-3)
+
+
+def test_random_numbers_follow_from_seed_run_and_worker(tmp_path):
+    written = scenario(tmp_path, workers=2, initialize="""const crypto = require('crypto');
+        say([Math.random(), crypto.randomUUID(), crypto.randomBytes(8).toString('hex'), crypto.randomInt(1e9),
+             crypto.webcrypto.getRandomValues(new Uint32Array(2)).join()]);""")
+    first, again, other = (run(tmp_path, written, run=number)[1] for number in (1, 1, 2))
+
+    assert first == again
+    assert len({value for own in first + other for value in own[2]}) == 4 * 5
+
+
+def test_arguments_keep_their_types_and_order_in_the_resolved_scenario(tmp_path):
+    scenario(tmp_path, initialize="say(this.roundArguments);")
+    arguments = """{ <<: *shared, text: "100", flag: True, word: 'false', hex: 0x10, big: 1_000, none: null, empty: '',
+        zip: '007', json: '{"a": 1}', quote: "it's", inner: { z: [1, "2", 1.5], a: é } }"""
+    (tmp_path / "bench.yaml").write_text(f"""shared: &shared {{ number: 100, text: 5 }}
+test:
+  rounds:
+    - {{ label: a, txNumber: 1, rateControl: {{ type: fixed-rate }},
+        workload: {{ module: load.js, arguments: {arguments} }} }}
+""", encoding="utf-8")
+    (tmp_path / "s.yaml").write_text(json.dumps(
+        {"network": {"fidelity": "message"}, "fabric": LEDGER, "workload": {"caliper": "bench.yaml"}}))
+    _, said = run(tmp_path, yaml.safe_load(il.Scenario.load(tmp_path / "s.yaml").to_yaml()))
+
+    assert said[0][2] == yaml.safe_load(f"- &shared {{ number: 100, text: 5 }}\n- {arguments}")[1]
+    assert list(said[0][2]["inner"]) == ["z", "a"]
+
+
+def test_the_network_file_names_channels_contracts_and_identities_that_all_workers_share(tmp_path):
+    def organization(msp, *names):
+        return {"mspid": msp, "identities": {"certificates": [
+            {"name": name, "clientPrivateKey": {"pem": "SECRET"}} for name in names]}}
+
+    (tmp_path / "network.json").write_text(json.dumps({
+        "channels": [{"channelName": "north", "contracts": [{"id": "basic"}]},
+                     {"channelName": "south", "contracts": [{"id": "basic", "contractID": "other"}]}],
+        "organizations": [organization("FarmMSP", "ada", "max"), organization("MillMSP", "eve")]}))
+    written = scenario(tmp_path, workers=2, network=str(tmp_path / "network.json"), rounds=[{"txNumber": 2}], submit="""
+        for (const more of [{}, { invokerIdentity: 'max', contractId: 'other' },
+                            { invokerMspId: 'MillMSP', channel: 'south' }, { invokerIdentity: 'eve' },
+                            { contractId: 'absent' }]) {
+            await this.send({ ...call('Who'), transientMap: { note: 'é' }, readOnly: true, ...more })
+                .then((own) => say(own.GetResult().toString()), (error) => say(error.message));
+        }
+        await this.send({ ...call('Who'), transientMap: { note: '' }, targetPeers: ['peer0.mill.example.com'] });""")
+
+    class Who:
+        def Who(self, state):
+            return f"{state.channel} {state.transient['note'].decode()} {state.client.msp} {state.client.name}"
+
+    written["fabric"] = {"orderers": 1, "BatchTimeout": "200ms", "chaincode": Who, "policy": "OR('FarmMSP.peer')"}
+    result, said = run(tmp_path, written)
+
+    first, second = ([own[2] for own in said if own[1] == worker] for worker in (0, 1))
+    assert first == second
+    assert [own.split()[:3] for own in first[:3]] == [
+        ["mychannel1", "é", "FarmMSP"], ["mychannel2", "é", "FarmMSP"], ["mychannel2", "é", "MillMSP"]]
+    assert first[0].split()[3:] != first[1].split()[3:]
+    assert first[3:] == ["the network file has no identity eve in FarmMSP", "the network file has no contract absent"]
+    assert set(result.transactions.query("kind == 'write'")["code"]) == {"ENDORSEMENT_POLICY_FAILURE"}
+    assert not any(b"SECRET" in own.read_bytes() for own in (tmp_path / "out0").glob("*.*"))
+
+
+def test_a_module_sees_a_crash_and_the_time_limit_ends_its_round(tmp_path):
+    written = scenario(tmp_path, rounds=[{"txDuration": 1000, "rateControl": rate(2)}], clients=1,
+                       submit="say((await this.send(create(`a${count++}`))).IsCommitted());")
+    faults = [{"type": "crash", "node": "client1", "at": "3s"}]
+    result, said = run(tmp_path, {**written, "timeLimit": "20s", "faults": faults})
+
+    crash = result.events.query("event == 'crash'")["time_s"].iloc[0]
+    assert {(time < crash, is_committed) for time, _, is_committed in said} == {(True, True), (False, False)}
+    assert result.caliper[["Succ", "Fail"]].sum(axis=1).tolist() == [len(result.transactions)]
+    assert not workers_in(tmp_path)
+
+
+@pytest.mark.parametrize("parts, expected", [
+    ({"submit": "null.x;"}, r"load.js, round r0, worker 0: TypeError: .* at .*submitTransaction \(.*load.js:9:"),
+    ({"initialize": "setTimeout(() => { throw new RangeError('late'); }, 50);"},
+     r"RangeError: late \| at .*load.js:8:"),
+    ({"initialize": "await new Promise(() => {});"}, "waits for a promise that nothing can resolve"),
+    ({"submit": "for (;;) {}", "moduleTimeout": "2s"},
+     r"workload.moduleTimeout, 2s \| at submitTransaction \(.*load.js:9:"),
+    ({"submit": "process.exit(3);"}, r"process.exit\(3\).*load.js:9:"),
+    ({"submit": "process.reallyExit(4);"}, "Node.js has ended with exit code 4"),
+])
+def test_a_module_that_fails_ends_the_run_with_its_stack_and_leaves_no_process(tmp_path, parts, expected):
+    with pytest.raises(il.RunError, match=expected):
+        il.run(scenario(tmp_path, workers=2, **parts))
+    assert not workers_in(tmp_path)
+
+
+def test_a_missing_module_is_refused_before_the_run(tmp_path):
+    with pytest.raises(il.ScenarioError, match=r"module: expected a module in the workspace .*, got 'lod.js'"):
+        il.Scenario.of(scenario(tmp_path, rounds=[{"module": "lod.js"}]))
+
+
+def test_a_workspace_runs_with_one_command(tmp_path):
+    done = command(tmp_path, "run", "--caliper-workspace", EXAMPLE, "--caliper-benchconfig", "benchmarks/assets.yaml",
+                   "--caliper-flow-only-test", "--set", "workload.maxTxNumber=10", "--set", "workload.maxTxDuration=1s")
+
+    assert done.returncode == 0, done.stderr
+    assert "as Caliper reports them" in done.stdout
+    result = il.Result(tmp_path / "results" / "assets")
+    assert result.caliper["Name"].tolist() == ["create", "transfer"]
+    assert result.caliper["Succ"][0] == 10
+    assert (result.transactions["round"] == "transfer-prepare").sum() == 2 * 50
+    stored = yaml.safe_load((tmp_path / "results" / "assets" / "scenario.yaml").read_text())
+    assert stored["workload"]["network"]["channels"][0]["contracts"] == [{"id": "basic"}]
+
+
+def test_the_files_of_a_module_are_part_of_the_scenario(tmp_path):
+    study = tmp_path / "study"
+    (study / "node_modules").mkdir(parents=True)
+    (study / "node_modules" / "greeting.js").write_text("module.exports = 'hello';")
+    (study / "data").mkdir()
+    (study / "data" / "word.json").write_text('"one"')
+    written = scenario(study, initialize="say(require('./data/word'));"
+                       "try { say(require('greeting')); } catch { say('no package'); }")
+    del written["workload"]["workspace"]
+    (study / "s.yaml").write_text(json.dumps(written))
+
+    def log_after(folder, *arguments):
+        done = command(folder, "run", *arguments, "--out", "out")
+        assert done.returncode == 0, done.stderr
+        log = next(folder.glob("out/*/run*/caliper.log"))
+        return [line.split(": ")[1] for line in log.read_text().splitlines()], log.stat().st_mtime_ns
+
+    first = log_after(study, "s.yaml")
+    assert first[0] == ['"one"', '"hello"']
+    moved = study.rename(tmp_path / "moved")
+    assert log_after(moved, "s.yaml") == first
+    (moved / "data" / "word.json").write_text('"two"')
+    assert log_after(tmp_path, moved / "out" / "scenario.yaml")[0][0] == '"one"'  # from the copies
+    assert log_after(moved, "s.yaml")[0] == ['"two"', '"hello"']
+
+
+def test_a_sweep_runs_modules_at_each_point(tmp_path):
+    written = scenario(tmp_path, rounds=[{"txNumber": 3}])
+    swept = il.sweep({**written, "sweep": {"workload.workers": [1, 3]}}, out=tmp_path / "sweep")
+    assert swept.caliper["Succ"].tolist() == [3, 3]
+    assert swept.transactions.groupby("point")["client"].nunique().tolist()[1] == 3
