@@ -68,7 +68,7 @@ def load(core: Any, options: argparse.Namespace) -> Any | None:
     if network:
         network = (workspace or home) / network
     elif benchmark:
-        network = _find_network(workspace)
+        network = _find_network(workspace or home)
     files = {"workload.caliper": benchmark, "workload.workspace": workspace, "workload.network": network}
     keys = {key: os.path.abspath(path) for key, path in files.items() if path}
     keys.update(_chaincode_keys(getattr(options, "chaincode", [])))
