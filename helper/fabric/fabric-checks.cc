@@ -143,6 +143,13 @@ CheckGossip(const ScenarioPoint& point)
     {
         point.Refuse("fabric.gossip.orgLeader", "every, because blocks are not gossiped");
     }
+    const std::string implicit = "fabric.gossip.pvtData.implicitCollectionDisseminationPolicy.";
+    if (point.GetCount(implicit + "maxPeerCount") < point.GetCount(implicit + "requiredPeerCount"))
+    {
+        point.Refuse(implicit + "maxPeerCount",
+                     "at least requiredPeerCount, " +
+                         point.GetText(implicit + "requiredPeerCount"));
+    }
     if (point.GetText("workload.sdk") == "fabric-network" &&
         !point.GetFlag("fabric.gossip.enabled"))
     {

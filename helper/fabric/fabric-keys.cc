@@ -100,6 +100,17 @@ DescribeFabric()
         Own("fabric.chaincodes.*.policy", Form::TEXT, "",
             "Endorsement policy of this chaincode: ANY, ALL or MAJORITY of the organizations, or a "
             "signature policy. Default: fabric.policy."),
+        Structure("fabric.chaincodes.*.collections", Shape::OWN,
+            "the path of a collections_config.json, or a list of collections",
+            "Private data collections of this chaincode, as in fabric.collections.")
+            .Optional().OrSingle(Form::TEXT),
+        Structure("fabric.collections", Shape::OWN,
+            "the path of a collections_config.json, or a list of collections",
+            "The chaincode's private data collections: the path of a collections_config.json, or "
+            "the same list, with the fields name, policy, requiredPeerCount, maxPeerCount, "
+            "blockToLive, memberOnlyRead, memberOnlyWrite and endorsementPolicy. Default: that "
+            "file in the chaincode's folder, if there is one. none: only the organizations' "
+            "implicit collections.").Optional().OrSingle(Form::TEXT),
         Structure("fabric.policies", Shape::OWN, "a map",
             "Channel policies by group (Channel, Orderer, Application) and name, such as { "
             "Application: { Readers: ANY Readers } }. Omitted policies have Fabric's defaults."),
@@ -162,6 +173,24 @@ DescribeFabric()
             .OnlyWith({{"fabric.gossip.blockGossipEnabled", "true"}}),
         Attribute("fabric.gossip.propagatePeerNum", "FabricPeer", "PropagatePeerNum")
             .OnlyWith({{"fabric.gossip.enabled", "true"}}),
+        Attribute("fabric.gossip.pvtData.pullRetryThreshold", "FabricPeer", "PullRetryThreshold"),
+        Attribute("fabric.gossip.pvtData.transientstoreMaxBlockRetention",
+            "FabricPeer", "TransientstoreMaxBlockRetention"),
+        Attribute("fabric.gossip.pvtData.pushAckTimeout", "FabricPeer", "PushAckTimeout"),
+        Attribute("fabric.gossip.pvtData.btlPullMargin", "FabricPeer", "BtlPullMargin"),
+        Attribute("fabric.gossip.pvtData.reconcileBatchSize", "FabricPeer", "ReconcileBatchSize"),
+        Attribute("fabric.gossip.pvtData.reconcileSleepInterval",
+            "FabricPeer", "ReconcileSleepInterval"),
+        Attribute("fabric.gossip.pvtData.reconciliationEnabled",
+            "FabricPeer", "ReconciliationEnabled"),
+        Attribute("fabric.gossip.pvtData.skipPullingInvalidTransactionsDuringCommit",
+            "FabricPeer", "SkipPullingInvalidTransactionsDuringCommit"),
+        Attribute("fabric.gossip.pvtData.implicitCollectionDisseminationPolicy.requiredPeerCount",
+            "FabricPeer", "ImplicitRequiredPeerCount"),
+        Attribute("fabric.gossip.pvtData.implicitCollectionDisseminationPolicy.maxPeerCount",
+            "FabricPeer", "ImplicitMaxPeerCount"),
+        Attribute("fabric.pvtdataStore.deprioritizedDataReconcilerInterval",
+            "FabricPeer", "DeprioritizedDataReconcilerInterval"),
         Own("fabric.configtx", Form::TEXT, "none",
             "Path of a configtx.yaml to read the configuration from. Keys in this section override "
             "its values.")
@@ -244,6 +273,21 @@ DescribeFabric()
             "A peer marked a transaction invalid. Read conflicts are in conflicts.csv instead.", {
             {"channel", "The channel."},
             {"code", "The TxValidationCode."}}},
+        {"private-data-late",
+            "A peer held up a block for a second or more until it had pulled the block's private "
+            "data.", {
+            {"channel", "The channel."},
+            {"seconds", "How long the block waited."}}},
+        {"private-data-missing",
+            "A peer stopped pulling, and commits a block without private data that it is entitled "
+            "to.", {
+            {"channel", "The channel."},
+            {"count", "Number of missing write sets, one per transaction and collection."},
+            {"seconds", "How long the block waited."}}},
+        {"private-data-reconciled",
+            "A peer fetched private data that its committed blocks lacked.", {
+            {"channel", "The channel."},
+            {"count", "Number of write sets."}}},
         {"forked",
             "A peer committed a block that differs from the one that the orderers agreed on.", {
             {"channel", "The channel."}}},
@@ -395,6 +439,9 @@ ConflictRow::Describe()
         Column("changed_in", &Row::changedIn, "",
             "same-block if the read was still valid at the start of the block, otherwise "
             "earlier-block."),
+        Column("collection", &Row::collection, "",
+            "Private data collection of the key. Empty for the public state. Blocks contain only "
+            "a private key's hash; the column key has the key if any peer has seen it."),
     });
     // clang-format on
     return table;

@@ -263,6 +263,10 @@ FabricNetwork::Define(const std::string& channel,
     {
         request.arguments.push_back(SharedBytes(argument));
     }
+    if (!deployment.collections.empty())
+    {
+        request.arguments.emplace_back(deployment.collections);
+    }
     const auto& administrator = m_administrators.at(channel);
     const auto insist = [this, request, administrator, done](const TransactionResult& result) {
         if (result.code != GetGrpcCodeName(GrpcCode::FAILED_PRECONDITION))
@@ -776,6 +780,7 @@ FabricNetwork::InstallClients()
             auto client = m_directClientFactory.Create<FabricDirectClient>();
             client->SetEnvironment(environment);
             client->SetServers(servers);
+            client->AddDiscoveryInterest(m_settings.chaincode, m_settings.discoveredCollections);
             environment.node->AddApplication(client);
             m_clients.push_back(client);
         }

@@ -63,6 +63,7 @@ class FabricNetwork
         std::function<std::shared_ptr<Chaincode>(const std::string& peer)> make;
         /// Its encoded ApplicationPolicy by channel. Without one, the channel's policy applies.
         std::map<std::string, std::string> policies{};
+        std::string collections{}; //!< its private data collections, a CollectionConfigPackage
     };
 
     struct Settings
@@ -91,6 +92,9 @@ class FabricNetwork
         /// All chaincodes. If it is empty, `chaincode` is the only one, made by the functions
         /// above.
         std::vector<Deployment> deployments{};
+
+        /// The collections of `chaincode` that direct clients name to the discovery service.
+        std::vector<std::string> discoveredCollections{};
     };
 
     /// A node of the network with its machine and programs.

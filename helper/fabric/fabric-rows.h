@@ -76,6 +76,7 @@ struct ConflictRow
     std::string key;
     std::string rangeEnd;
     std::string_view changedIn;
+    std::string_view collection;
 };
 
 /// A row of disagreements.csv. @ingroup iot-ledger

@@ -8,6 +8,7 @@
 
 #include "ns3/caliper-network.h"
 #include "ns3/chaincode-part.h"
+#include "ns3/collection-keys.h"
 #include "ns3/configtx-keys.h"
 #include "ns3/fabric-checks.h"
 #include "ns3/fabric-keys.h"
@@ -277,6 +278,7 @@ class FabricSection : public Section
             const bool isOne = point.GetCount("fabric.channels") == 1;
             point.Set("workload.clients", std::to_string(isOne ? 1 : ledger.organizations.size()));
         }
+        ResolveCollections(point);
         ledger.policies = ReadGroupPolicies(*point.Find("fabric.policies"));
         ledger.acls = ReadAccessControl(*point.Find("fabric.acls"));
         point.Edit("fabric.policies") = WriteGroupPolicies(ledger.policies);
@@ -303,6 +305,7 @@ class FabricSection : public Section
         TakeFaults(point, point.GetSettings<LedgerSettings>()); // they have their nodes now
         CheckLedger(point);
         CheckChaincodePrograms(point);
+        CheckCollections(point);
     }
 
     void Print(const ScenarioPoint& point, ScenarioValue& printed) const override

@@ -48,6 +48,7 @@ LedgerRecorder::Watch(const FabricNetwork& network)
     for (const auto& peer : network.GetPeers())
     {
         WatchPeer(peer, peer->GetEnvironment().name);
+        WatchPrivateData(peer, peer->GetEnvironment().name);
     }
 }
 
@@ -133,7 +134,9 @@ LedgerRecorder::AddAttempt(Attempts& attempts,
     row.channel = channel;
     row.block = result.block;
     row.code = result.code;
-    row.key = SpellKey(conflict.key);
+    row.key = SpellKey(conflict.collection.empty() ? conflict.key
+                                                   : NamePrivateKey(channel, conflict.key));
+    row.collection = conflict.collection;
     row.rangeEnd = SpellKey(conflict.rangeEnd.value_or(""));
     row.changedIn = conflict.isWithinBlock ? "same-block" : "earlier-block";
     AddRow(m_conflicts, row);
@@ -248,6 +251,52 @@ LedgerRecorder::WatchOrderer(Ptr<FabricOrderer> orderer, const std::string& name
                          channel + " " + std::to_string(count) + " acknowledged, not ordered",
                          EventFields().Channel(channel).Count(count));
         }));
+}
+
+void
+LedgerRecorder::WatchPrivateData(Ptr<FabricPeer> peer, const std::string& name)
+{
+    m_peers.push_back(PeekPointer(peer));
+    peer->TraceConnectWithoutContext(
+        "PrivateDataAwaited",
+        MakeSink<Text, uint64_t, uint32_t, Time>(
+            [this, name](Text channel, uint64_t block, uint32_t missing, Time waited) {
+                auto detail = channel + " block " + std::to_string(block) + " waited " +
+                              std::to_string(waited.GetSeconds()) + " s for private data";
+                if (missing == 0)
+                {
+                    m_events.Add(name,
+                                 "private-data-late",
+                                 detail,
+                                 EventFields().Channel(channel).Duration(waited));
+                    return;
+                }
+                m_events.Add(name,
+                             "private-data-missing",
+                             detail + "; write sets still missing: " + std::to_string(missing),
+                             EventFields().Channel(channel).Count(missing).Duration(waited));
+            }));
+    peer->TraceConnectWithoutContext(
+        "PrivateDataReconciled",
+        MakeSink<Text, uint32_t>([this, name](Text channel, uint32_t count) {
+            m_events.Add(name,
+                         "private-data-reconciled",
+                         channel + " write sets fetched: " + std::to_string(count),
+                         EventFields().Channel(channel).Count(count));
+        }));
+}
+
+std::string
+LedgerRecorder::NamePrivateKey(const std::string& channel, const std::string& hash) const
+{
+    for (const auto* peer : m_peers)
+    {
+        if (const auto* key = peer->FindPrivateKey(channel, hash))
+        {
+            return *key;
+        }
+    }
+    return "sha256:" + SharedBytes(hash).ToHex();
 }
 
 void

@@ -17,6 +17,7 @@
 #include <map>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace ns3
 {
@@ -113,6 +114,9 @@ class LedgerRecorder
                     const TransactionResult& result);
     void WatchOrderer(Ptr<FabricOrderer> orderer, const std::string& name);
     void WatchPeer(Ptr<FabricPeer> peer, const std::string& name);
+    void WatchPrivateData(Ptr<FabricPeer> peer, const std::string& name);
+    /// @return the private key with this @p hash, as some peer knows it; or else the hash, as text
+    std::string NamePrivateKey(const std::string& channel, const std::string& hash) const;
     /// Writes an event if the committed block @p number is the first one cut since the leader's
     /// crash, or since another orderer leads.
     void RecordResumption(const std::string& channel, uint64_t number);
@@ -122,6 +126,7 @@ class LedgerRecorder
     CsvTable m_transactions;
     CsvTable m_conflicts;
     DisagreementRecorder m_disagreements;
+    std::vector<const FabricPeer*> m_peers; //!< that are watched
     /// Channels and conflicts whose clients have not ended their attempts yet, by transaction id.
     std::map<std::string, std::pair<std::string, ReadConflict>> m_found;
     std::map<std::pair<std::string, uint64_t>, Attempts> m_retried; //!< by round and number

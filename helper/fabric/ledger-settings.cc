@@ -8,6 +8,7 @@
 
 #include "ns3/asset-transfer-basic.h"
 #include "ns3/chaincode-spec.h"
+#include "ns3/collection-keys.h"
 #include "ns3/fabric-section.h"
 #include "ns3/iot-service-platform.h"
 #include "ns3/key-value-chaincode.h"
@@ -94,8 +95,11 @@ MakeLedgerSettings(const ScenarioPoint& scenario)
     for (const auto& spec : ReadChaincodes(scenario))
     {
         settings.deployments.push_back(MakeDeployment(spec, settings));
+        settings.deployments.back().collections =
+            EncodeCollections(scenario.Find(spec.GetKey("collections")), ledger.organizations);
     }
     settings.chaincode = settings.deployments.front().name;
+    settings.discoveredCollections = scenario.GetTexts("workload.collectionNames");
     settings.onlyFirstPeerPulls = scenario.GetText("fabric.gossip.orgLeader") == "first";
     settings.hasTls = scenario.GetText("network.transport") == "tls";
     settings.hasMutualTls = scenario.GetText("network.tls.mutual") == "true";

@@ -56,6 +56,11 @@ DescribeWorkload()
         Attribute("workload.queryStrategy", "FabricDirectClient", "QueryStrategy")
             .WithChoices({"msp_single", "msp_round_robin"}).OnlyWith({{"workload.sdk",
             "fabric-network"}}),
+        Structure("workload.collectionNames", Shape::NAMES, "a list of collections such as [prices]",
+            "Private data collections of fabric.chaincode that the clients name to the discovery "
+            "service, as with addDiscoveryInterest. Without them, the clients choose endorsers by "
+            "the chaincode's policy alone.").Optional()
+            .OnlyWith({{"workload.sdk", "fabric-network"}}),
         Attribute("workload.niceness", "Process", "Niceness"),
         Attribute("workload.timeouts.evaluate", "FabricClient", "EvaluateTimeout"),
         Attribute("workload.timeouts.endorse", "FabricClient", "EndorseTimeout"),

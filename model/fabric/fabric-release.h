@@ -52,14 +52,17 @@ struct FabricRelease
     /// chaincode.runtimeParams.maxSizeWriteBatch
     uint32_t writeBatch;
 
+    /// Whether chaincodes can purge private data. common/capabilities/application.go, PurgePvtData
+    bool purgesPrivateData{false};
+
     /// @return all that are modelled, the oldest first.
     static const std::vector<FabricRelease>& GetAll()
     {
         static const std::vector<FabricRelease> releases{
             // in the order of the properties above
-            {"2.4", true, false, 10, true, 1},
-            {"2.5", false, true, 100, true, 1},
-            {"3.1", false, true, 100, false, 1000},
+            {"2.4", true, false, 10, true, 1, false},
+            {"2.5", false, true, 100, true, 1, true},
+            {"3.1", false, true, 100, false, 1000, true},
         };
         return releases;
     }

@@ -267,6 +267,10 @@ TABLES: dict[str, dict[str, Any]] = {
             "changed_in": (
                 "text", "",
                 "same-block if the read was still valid at the start of the block, otherwise earlier-block."),
+            "collection": (
+                "text", "",
+                "Private data collection of the key. Empty for the public state. Blocks contain only a private "
+                "key's hash; the column key has the key if any peer has seen it."),
         },
     },
     "deliveries": {
@@ -987,6 +991,28 @@ EVENTS: dict[str, dict[str, Any]] = {
     "partition-offline": {
         "meaning": "No in-sync replica of a partition is alive. The node is the controller.",
         "fields": {},
+    },
+    "private-data-late": {
+        "meaning": "A peer held up a block for a second or more until it had pulled the block's private data.",
+        "fields": {
+            "channel": "The channel.",
+            "seconds": "How long the block waited.",
+        },
+    },
+    "private-data-missing": {
+        "meaning": "A peer stopped pulling, and commits a block without private data that it is entitled to.",
+        "fields": {
+            "channel": "The channel.",
+            "count": "Number of missing write sets, one per transaction and collection.",
+            "seconds": "How long the block waited.",
+        },
+    },
+    "private-data-reconciled": {
+        "meaning": "A peer fetched private data that its committed blocks lacked.",
+        "fields": {
+            "channel": "The channel.",
+            "count": "Number of write sets.",
+        },
     },
     "rebalanced": {
         "meaning": "The consumer was assigned partitions. A device's first assignment is omitted.",

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 OF_KEY, OF_RANGE = "MVCC_READ_CONFLICT", "PHANTOM_READ_CONFLICT"
 FIRST, LAST = r"\x01", r"\xf4\x8f\xbf\xbf"  # as the table spells where all keys begin, and what ends a prefix's range
-READ = ["channel", "code", "key", "range_end"]  # columns that say what was read
+READ = ["channel", "collection", "code", "key", "range_end"]  # columns that say what was read
 MOST_KEYS = {"terminal": 1, "report": 10}  # that are named of a round at a point
 MOST_PRINTED = 24  # rows in the terminal
 MOST_OPEN = 60  # rows of a table that is not folded away
@@ -46,6 +46,7 @@ def name_read(code: str, key: str, range_end: str) -> str:
 def _by_key(tables: Tables, most: int) -> Iterator[tuple[int, str, str, pd.DataFrame]]:
     """Point, round, what was read, and its conflicts: the keys with most, then all others together."""
     rows = tables.conflicts
+    rows = rows.assign(collection=rows["collection"].fillna("") if "collection" in rows else "")  # old results lack it
     has_channels = rows["channel"].nunique() > 1
     for (point, label), own in rows.groupby(["point", "round"], sort=False):
         reads = own.groupby(READ).ngroup()
@@ -53,8 +54,9 @@ def _by_key(tables: Tables, most: int) -> Iterator[tuple[int, str, str, pd.DataF
         named = order if len(order) <= most + 1 else order[:most]
         for number in named:
             of_key = own[reads == number]
-            channel, *read = of_key[READ].iloc[0]
-            yield point, label, name_read(*read) + f" on {channel}" * has_channels, of_key
+            channel, collection, *read = of_key[READ].iloc[0]
+            name = name_read(*read) + f" in {clipped(collection)}" * bool(collection)
+            yield point, label, name + f" on {channel}" * has_channels, of_key
         if len(named) < len(order):
             others = own[~reads.isin(named)]
             nouns = " and ".join(word for code, word in ((OF_KEY, "keys"), (OF_RANGE, "ranges"))

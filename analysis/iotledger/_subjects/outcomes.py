@@ -22,7 +22,8 @@ if TYPE_CHECKING:
     from .tables import Tables
 
 # Events that explain no failure of others; `failed` is of a ledger's transactions.
-NO_REASONS = ("leader-elected", "commits-resumed", "connection-restored", "telemetry-heard", "failed", "log")
+NO_REASONS = ("leader-elected", "commits-resumed", "connection-restored", "telemetry-heard", "failed", "log",
+              "private-data-reconciled")
 
 
 def other_reasons(events: pd.DataFrame) -> Counter[str]:

@@ -17,7 +17,7 @@ from .._base.text import print_table
 from .._figures import figures, report_figures
 from .._figures.report_page import Card, Section
 from .._store.measures import steps
-from . import attacks, blocks, conflicts, course, failover, slowest
+from . import attacks, blocks, conflicts, course, failover, private_data, slowest
 from .outcomes import Activity
 
 if TYPE_CHECKING:
@@ -137,13 +137,14 @@ class Transactions(Activity):
             table = self.table(tables, OF_DEVICES, rows, summary)
             print_table("transactions and queries of devices", table.head, table.rows)
         failover.print_failover(tables, summary)
+        private_data.print_waits(tables)
         attacks.print_attacks(tables, summary)
         conflicts.print_keys(tables, summary)
 
     def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         if len(rows := _of_devices(tables)):
             yield Section("Transactions and queries of devices", tables=[self.table(tables, OF_DEVICES, rows, summary)])
-        for show in (failover.show, attacks.show, conflicts.show):
+        for show in (failover.show, private_data.show, attacks.show, conflicts.show):
             yield from show(tables, summary)
         yield from _show_latency(self.latencies(tables), tables, summary)
         rows = tables.transactions[tables.transactions["round"].isin((*tables.caliper["Name"], *OTHER_ROUNDS))]

@@ -32,6 +32,8 @@ WRITTEN = {
     "fabric.chaincodeName": "assets", "fabric.policy": "AND('Org1MSP.peer', 'Org2MSP.peer')",
     "fabric.chaincodes": "{ store: { chaincode: key-value } }", "chaincodes.*.policy": "ANY",
     "attributes": "{ role: auditor }", "transient": "{ price: '${random:100}' }", "operations.*.chaincode": "store",
+    "collections": "[{ name: prices, policy: \"OR('Org1MSP.member')\" }]",
+    "collectionNames": "[_implicit_org_Org1MSP]",
     "fabric.policies": "{ Application: { Readers: ANY Readers } }",
     "fabric.acls": "{ event/Block: /Channel/Application/Admins }", "fabric.configtx": "configtx.yaml",
     "fabric.profile": "ChannelUsingRaft", "fabric.ordererProfile": "TwoOrgsOrdererGenesis",

@@ -20,7 +20,8 @@ from .._store.mentions import MARK, json_text
 
 FIRST = Path(__file__).with_name("first.yaml")
 SCHEMA_LINE = "# yaml-language-server: $schema="
-FILE_FIELDS = ("include", "caliper", "configtx", "times", "recording", "pathTemplate")  # any text of theirs is a path
+# Any text of these keys is a path.
+FILE_FIELDS = ("include", "caliper", "configtx", "collections", "times", "recording", "pathTemplate")
 
 
 def create(target: Path, source: Path | None = None) -> list[Path]:

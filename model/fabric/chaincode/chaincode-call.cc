@@ -8,6 +8,7 @@
 
 #include "fabric-peer.pb.h"
 
+#include "ns3/collection-config.h"
 #include "ns3/lifecycle-chaincode.h"
 #include "ns3/signature-policy.h"
 #include "ns3/utf8.h"
@@ -251,15 +252,74 @@ ChaincodeCall::DelState(const std::string& key)
     m_transaction.simulator.DeleteState(m_name, key);
 }
 
+std::optional<std::string>
+ChaincodeCall::GetPrivateData(const std::string& collection, const std::string& key)
+{
+    CheckEncoding(key);
+    const auto name = OpenCollection("GET_STATE", collection, &CollectionAccess::mayRead);
+    std::string error;
+    auto value = m_transaction.privateData.Get(name, key, error);
+    m_transaction.counts.gets++;
+    m_transaction.counts.bytesOut += key.size();
+    m_transaction.counts.bytesIn += value ? value->size() : 0;
+    if (!error.empty())
+    {
+        FailRequest("GET_STATE", error);
+    }
+    return value;
+}
+
+std::optional<std::string>
+ChaincodeCall::GetPrivateDataHash(const std::string& collection, const std::string& key)
+{
+    CheckEncoding(key);
+    const auto name = OpenCollection("GET_PRIVATE_DATA_HASH", collection, nullptr);
+    const auto* hashed = m_transaction.privateData.GetHashed(name, key);
+    m_transaction.counts.gets++;
+    m_transaction.counts.bytesOut += key.size();
+    m_transaction.counts.bytesIn += hashed ? hashed->value.size() : 0;
+    return hashed ? std::make_optional(hashed->value) : std::nullopt;
+}
+
+void
+ChaincodeCall::PutPrivateData(const std::string& collection,
+                              const std::string& key,
+                              std::string value)
+{
+    if (key.empty() && !collection.empty())
+    {
+        throw ChaincodeError("key must not be an empty string");
+    }
+    CheckEncoding(key);
+    const auto name = OpenCollection("PUT_STATE", collection, &CollectionAccess::mayWrite);
+    BeginWrite("PUT_STATE");
+    CountWrite(collection + '\xfe' + key, m_transaction.counts.puts);
+    m_transaction.counts.bytesOut += key.size() + value.size();
+    m_transaction.privateData.Put(name, key, std::move(value), false);
+}
+
+void
+ChaincodeCall::DelPrivateData(const std::string& collection, const std::string& key)
+{
+    DeletePrivate(collection, key, false);
+}
+
+void
+ChaincodeCall::PurgePrivateData(const std::string& collection, const std::string& key)
+{
+    DeletePrivate(collection, key, true);
+}
+
 std::string
 ChaincodeCall::GetValidationParameter(const std::string& collection, const std::string& key)
 {
-    if (!collection.empty())
-    {
-        return ChaincodeStub::GetValidationParameter(collection, key);
-    }
     CheckEncoding(key);
-    auto policy = m_transaction.simulator.GetPolicy(m_name, key);
+    auto policy =
+        collection.empty()
+            ? m_transaction.simulator.GetPolicy(m_name, key)
+            : m_transaction.privateData.GetPolicy(
+                  OpenCollection("GET_STATE_METADATA", collection, &CollectionAccess::mayRead),
+                  key);
     m_transaction.counts.gets++;
     m_transaction.counts.bytesOut += key.size();
     m_transaction.counts.bytesIn += policy.size();
@@ -273,14 +333,16 @@ ChaincodeCall::SetValidationParameter(const std::string& collection,
 {
     if (!collection.empty())
     {
-        ChaincodeStub::SetValidationParameter(collection, key, std::move(policy));
-        return;
+        OpenCollection("PUT_STATE_METADATA", collection, &CollectionAccess::mayWrite);
     }
     CheckEncoding(key);
     BeginWrite("PUT_STATE_METADATA");
-    CountWrite(key + '\xff', m_transaction.counts.puts); // a batch has it beside the key's value
+    // A batch has it in addition to the key's value.
+    CountWrite(collection + '\xff' + key, m_transaction.counts.puts);
     m_transaction.counts.bytesOut += key.size() + policy.size();
-    m_transaction.simulator.PutPolicy(m_name, key, std::move(policy));
+    collection.empty()
+        ? m_transaction.simulator.PutPolicy(m_name, key, std::move(policy))
+        : m_transaction.privateData.PutPolicy({m_name, collection}, key, std::move(policy));
 }
 
 void
@@ -320,11 +382,15 @@ ChaincodeCall::Query(const StateQuery& query)
         }
         m_transaction.hasReadPage = true;
     }
-    if (query.rich || !query.collection.empty())
+    if (!query.collection.empty())
+    {
+        BeginPrivateQuery(query);
+    }
+    if (query.rich)
     {
         return ChaincodeStub::Query(query);
     }
-    return QueryRange(query);
+    return query.collection.empty() ? QueryRange(query) : QueryPrivateRange(query);
 }
 
 CallerIdentity
@@ -516,6 +582,13 @@ ChaincodeCall::FailRequest(const char* request, const std::string& reason) const
 void
 ChaincodeCall::BeginWrite(const char* request)
 {
+    if (m_transaction.hasQueriedPrivateData)
+    {
+        FailRequest(request,
+                    "txid [" + GetTxId() +
+                        "]: unsuppored transaction. Transaction has already performed queries on "
+                        "pvt data. Writes are not allowed");
+    }
     if (m_transaction.hasReadPage) // tx_simulator.go, with its spelling
     {
         FailRequest(request,
@@ -555,6 +628,108 @@ ChaincodeCall::IsDefined()
     return m_name == LifecycleChaincode::NAME ||
            m_transaction.simulator.GetState(LifecycleChaincode::NAME,
                                             LifecycleChaincode::GetSequenceKey(m_name));
+}
+
+PrivateSimulator::Name
+ChaincodeCall::OpenCollection(const char* request,
+                              const std::string& collection,
+                              bool CollectionAccess::*needed)
+{
+    if (collection.empty())
+    {
+        throw ChaincodeError("collection must not be an empty string");
+    }
+    CheckEncoding(collection);
+    const auto& proposal = m_transaction.proposal;
+    if (proposal.isInit)
+    {
+        FailRequest(request, "private data APIs are not allowed in chaincode Init()");
+    }
+    PrivateSimulator::Name name{m_name, collection};
+    if (m_transaction.access.count(name) == 0)
+    {
+        for (const auto& key : LifecycleChaincode::GetDefinitionKeys(m_name))
+        {
+            m_transaction.simulator.GetState(LifecycleChaincode::NAME, key);
+        }
+        const auto found =
+            proposal.findAccess ? proposal.findAccess(m_name, collection) : std::nullopt;
+        if (!found) // the check of permissions notices it first, or else the ledger does
+        {
+            FailRequest(request,
+                        needed && !CollectionConfig::FindImplicitOwner(collection)
+                            ? "collection " + GetChannelId() + "/" + m_name + "/" + collection +
+                                  " could not be found"
+                            : "collection [" + collection +
+                                  "] not defined in the collection config for chaincode [" +
+                                  m_name + "]");
+        }
+        m_transaction.access.emplace(name, *found);
+    }
+    if (needed && !(m_transaction.access.at(name).*needed))
+    {
+        FailRequest(request,
+                    std::string("tx creator does not have ") +
+                        (needed == &CollectionAccess::mayRead ? "read" : "write") +
+                        " access permission on privatedata in chaincodeName:" + m_name +
+                        " collectionName: " + collection);
+    }
+    m_transaction.counts.bytesOut += collection.size();
+    return name;
+}
+
+void
+ChaincodeCall::DeletePrivate(const std::string& collection, const std::string& key, bool isPurge)
+{
+    const auto* request = isPurge ? "PURGE_PRIVATE_DATA" : "DEL_STATE";
+    CheckEncoding(key);
+    if (isPurge && !m_transaction.proposal.mayPurge)
+    {
+        FailRequest(request,
+                    "purge private data is not enabled, channel application capability of V2_5 or "
+                    "later is required");
+    }
+    const auto name = OpenCollection(request, collection, &CollectionAccess::mayWrite);
+    BeginWrite(request);
+    CountWrite(collection + '\xfe' + key, m_transaction.counts.deletes);
+    m_transaction.counts.bytesOut += key.size();
+    m_transaction.privateData.Put(name, key, {}, isPurge);
+}
+
+void
+ChaincodeCall::BeginPrivateQuery(const StateQuery& query)
+{
+    const auto* request = query.rich ? "GET_QUERY_RESULT" : "GET_STATE_BY_RANGE";
+    OpenCollection(request, query.collection, &CollectionAccess::mayRead);
+    if (m_transaction.hasWritten)
+    {
+        FailRequest(request,
+                    "txid [" + GetTxId() +
+                        "]: unsuppored transaction. Queries on pvt data is supported only in a "
+                        "read-only transaction");
+    }
+    m_transaction.hasQueriedPrivateData = true;
+}
+
+ChaincodeStub::Page
+ChaincodeCall::QueryPrivateRange(StateQuery query)
+{
+    m_transaction.counts.bytesOut += query.start.size() + query.end.size();
+    query.pageSize = 0;
+    query.bookmark.clear();
+    // It returns the values that this peer has, and adds nothing to the read set.
+    auto range =
+        m_transaction.ledger.GetState().FindRange(GetPrivateNamespace(m_name, query.collection),
+                                                  query.start,
+                                                  query.end);
+    return SendResults(query, [range]() mutable -> std::optional<KeyValue> {
+        if (range.begin == range.end)
+        {
+            return std::nullopt;
+        }
+        const auto& [key, entry] = *range.begin++->second;
+        return KeyValue{key, entry.value};
+    });
 }
 
 ChaincodeStub::Page

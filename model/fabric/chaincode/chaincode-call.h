@@ -11,6 +11,7 @@
 #include "ns3/tx-simulator.h"
 
 #include <functional>
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -32,6 +33,9 @@ struct ChaincodeTransaction
     bool hasUnrecordedReads{false};
     bool hasWritten{false};
     bool hasReadPage{false}; //!< by a paginated query
+    bool hasQueriedPrivateData{false};
+    PrivateSimulator privateData{ledger.GetState()};
+    std::map<PrivateSimulator::Name, CollectionAccess> access{}; //!< of the collections so far
 };
 
 /**
@@ -71,6 +75,15 @@ class ChaincodeCall : public ChaincodeStub
     ChaincodeResponse InvokeChaincode(const std::string& name,
                                       const std::vector<std::string>& args) override;
     Page Query(const StateQuery& query) override;
+    std::optional<std::string> GetPrivateData(const std::string& collection,
+                                              const std::string& key) override;
+    std::optional<std::string> GetPrivateDataHash(const std::string& collection,
+                                                  const std::string& key) override;
+    void PutPrivateData(const std::string& collection,
+                        const std::string& key,
+                        std::string value) override;
+    void DelPrivateData(const std::string& collection, const std::string& key) override;
+    void PurgePrivateData(const std::string& collection, const std::string& key) override;
     std::string GetValidationParameter(const std::string& collection,
                                        const std::string& key) override;
     void SetValidationParameter(const std::string& collection,
@@ -93,6 +106,17 @@ class ChaincodeCall : public ChaincodeStub
 
     /// Every write begins with this. It throws if the transaction has to be read-only.
     void BeginWrite(const char* request);
+
+    /// Every access to a collection begins with this. It reads the chaincode's definition, and
+    /// throws unless the collection exists and the client has the permission @p needed, if that is
+    /// not null.
+    PrivateSimulator::Name OpenCollection(const char* request,
+                                          const std::string& collection,
+                                          bool CollectionAccess::*needed);
+    void DeletePrivate(const std::string& collection, const std::string& key, bool isPurge);
+    /// Every query in a collection begins with this. It makes the transaction read-only.
+    void BeginPrivateQuery(const StateQuery& query);
+    Page QueryPrivateRange(StateQuery query);
 
     Page QueryRange(const StateQuery& query);
 

@@ -62,6 +62,7 @@ ChaincodeContainer::Execute(const Proposal& proposal) const
     result.message = std::move(response.message);
     result.payload = SharedBytes(response.payload);
     result.readWriteSet = transaction.simulator.GetReadWriteSet();
+    result.privateData = transaction.privateData.Finish(result.readWriteSet);
     result.event = call.GetEvent();
     result.version = m_chaincodes.at(proposal.chaincode).version;
     result.counts = transaction.counts;

@@ -9,11 +9,13 @@
 
 #include "ns3/chaincode.h"
 #include "ns3/fabric-ledger.h"
+#include "ns3/private-simulator.h"
 
 #include <cstdint>
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -23,6 +25,13 @@ namespace iotledger
 {
 
 struct ChaincodeTransaction;
+
+/// What a client may do with a private data collection.
+struct CollectionAccess
+{
+    bool mayRead{false};
+    bool mayWrite{false};
+};
 
 /// What passed between a peer and a chaincode during one call, which decides the call's cost.
 struct ChaincodeCounts
@@ -82,6 +91,13 @@ class ChaincodeContainer
 
         std::function<SharedBytes()> encode{}; //!< returns the SignedProposal; may be null
 
+        /// Tells what the creator may do with a chaincode's collection; none if there is no such
+        /// collection. If it is null, there are no collections.
+        std::function<std::optional<CollectionAccess>(const std::string& chaincode,
+                                                      const std::string& collection)>
+            findAccess{};
+        bool mayPurge{false}; //!< the peer's release can purge private data
+
         /// Changes a copy of this proposal into one for another channel of the peer. It returns the
         /// chaincodes of that channel, or null if the peer has not joined it. It may be null.
         std::function<const ChaincodeContainer*(const std::string& channel, Proposal& copy)>
@@ -99,6 +115,7 @@ class ChaincodeContainer
         ChaincodeCounts counts;
         bool isFound{true}; //!< false: it could not be run; message says why
         bool hasUnrecordedReads{false}; //!< by a query that the read set does not cover
+        PrivateSimulator::Results privateData;
     };
 
     /// @param ledger must outlive the container

@@ -63,11 +63,28 @@ LifecycleChaincode::GetValidationInfoKey(const std::string& chaincode)
     return FieldKey(chaincode, "ValidationInfo");
 }
 
+std::string
+LifecycleChaincode::GetCollectionsKey(const std::string& chaincode)
+{
+    return FieldKey(chaincode, "Collections");
+}
+
+std::vector<std::string>
+LifecycleChaincode::GetDefinitionKeys(const std::string& chaincode)
+{
+    return {"namespaces/metadata/" + chaincode,
+            GetSequenceKey(chaincode),
+            FieldKey(chaincode, "EndorsementInfo"),
+            GetValidationInfoKey(chaincode),
+            GetCollectionsKey(chaincode)};
+}
+
 ChaincodeResponse
 LifecycleChaincode::Invoke(ChaincodeStub& stub)
 {
     const auto parameters = stub.GetParameters();
-    if (stub.GetFunction() != "CommitChaincodeDefinition" || parameters.size() != 4)
+    if (stub.GetFunction() != "CommitChaincodeDefinition" || parameters.size() < 4 ||
+        parameters.size() > 5)
     {
         return ChaincodeResponse::Error("expected CommitChaincodeDefinition with name, version, "
                                         "sequence and endorsement policy");
@@ -98,7 +115,7 @@ LifecycleChaincode::Invoke(ChaincodeStub& stub)
     stub.PutState(FieldKey(name, "Sequence"), EncodeSequence(sequence));
     stub.PutState(FieldKey(name, "EndorsementInfo"), EncodeBytes(endorsement));
     stub.PutState(FieldKey(name, "ValidationInfo"), EncodeBytes(validation));
-    stub.PutState(FieldKey(name, "Collections"), EncodeBytes({}));
+    stub.PutState(GetCollectionsKey(name), EncodeBytes(parameters.size() > 4 ? parameters[4] : ""));
     return ChaincodeResponse::Success();
 }
 

@@ -40,6 +40,13 @@ class LifecycleChaincode : public Chaincode
     /// @return the key of the encoded ChaincodeValidationInfo, with the endorsement policy
     static std::string GetValidationInfoKey(const std::string& chaincode);
 
+    /// @return the key of its private data collections. An optional fifth parameter of
+    /// CommitChaincodeDefinition gives them, as a CollectionConfigPackage.
+    static std::string GetCollectionsKey(const std::string& chaincode);
+
+    /// @return all keys of its definition
+    static std::vector<std::string> GetDefinitionKeys(const std::string& chaincode);
+
     ChaincodeResponse Invoke(ChaincodeStub& stub) override;
 };
 

@@ -70,7 +70,8 @@ ReadOrderers(const fabric::ConfigResult& config)
 Costed<SharedBytes>
 DiscoveredChannel::MakeRequest(const std::string& channel,
                                const std::string& chaincode,
-                               const FabricSigner& signer)
+                               const FabricSigner& signer,
+                               const std::vector<std::string>& collections)
 {
     fabric::DiscoveryRequest request;
     request.mutable_authentication()->set_client_identity(
@@ -84,7 +85,9 @@ DiscoveredChannel::MakeRequest(const std::string& channel,
     addQuery().mutable_peer_query();
     if (!chaincode.empty())
     {
-        addQuery().mutable_cc_query()->add_interests()->add_chaincodes()->set_name(chaincode);
+        auto& call = *addQuery().mutable_cc_query()->add_interests()->add_chaincodes();
+        call.set_name(chaincode);
+        call.mutable_collection_names()->Add(collections.begin(), collections.end());
     }
     fabric::SignedDiscoveryRequest signedRequest;
     signedRequest.set_payload(request.SerializeAsString());

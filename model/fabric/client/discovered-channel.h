@@ -42,10 +42,12 @@ struct DiscoveredChannel
     using Draw = std::function<uint32_t(uint32_t bound)>; //!< @return a number below the bound
 
     /// @param chaincode that will be called; empty: none yet @param signer the client
+    /// @param collections of the chaincode that its transactions use
     /// @return a SignedRequest to the service
     static Costed<SharedBytes> MakeRequest(const std::string& channel,
                                            const std::string& chaincode,
-                                           const FabricSigner& signer);
+                                           const FabricSigner& signer,
+                                           const std::vector<std::string>& collections = {});
 
     /// Takes in the service's response. @return why the service refuses; empty if it does not
     std::string Read(const SharedBytes& response);

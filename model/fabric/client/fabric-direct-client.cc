@@ -74,6 +74,13 @@ FabricDirectClient::SetServers(Servers servers)
     m_servers = std::move(servers);
 }
 
+void
+FabricDirectClient::AddDiscoveryInterest(const std::string& chaincode,
+                                         std::vector<std::string> collections)
+{
+    m_collections[chaincode] = std::move(collections);
+}
+
 int64_t
 FabricDirectClient::AssignStreams(int64_t first)
 {
@@ -214,8 +221,10 @@ FabricDirectClient::Discover(const std::string& channel, const std::string& chai
     discovery.waiting.push_back(std::move(found));
     if (discovery.waiting.size() == 1)
     {
-        const auto request =
-            DiscoveredChannel::MakeRequest(channel, chaincode, *GetEnvironment().signer);
+        const auto request = DiscoveredChannel::MakeRequest(channel,
+                                                            chaincode,
+                                                            *GetEnvironment().signer,
+                                                            m_collections[chaincode]);
         Run(GetCosts().evaluate + request.cost,
             [this, key, bytes = request.value] { Ask(key, bytes, GetOwnPeers()); });
     }

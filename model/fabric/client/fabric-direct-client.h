@@ -51,7 +51,7 @@ struct CommitNotice
  * which a gateway reports the same failure, and the SDK's message.
  *
  * Source: hyperledger/fabric-sdk-node v2.2, fabric-network/src and fabric-common/lib.
- * Left out: private data, listeners of blocks and contracts, limits for opening a connection or a
+ * Left out: listeners of blocks and contracts, limits for opening a connection or a
  * stream.
  */
 class FabricDirectClient : public FabricClient
@@ -66,6 +66,10 @@ class FabricDirectClient : public FabricClient
     ~FabricDirectClient() override;
 
     void SetServers(Servers servers);
+
+    /// Names the private data collections that the transactions of @p chaincode use. Discovery then
+    /// plans with their endorsement policies and their members. Call it before the first of these.
+    void AddDiscoveryInterest(const std::string& chaincode, std::vector<std::string> collections);
 
     /// Asks for the members of each channel, and connects to them.
     bool Prepare(const std::vector<std::string>& channels, std::function<void()> prepared) override;
@@ -134,6 +138,7 @@ class FabricDirectClient : public FabricClient
 
     std::string m_eventStrategy;
     std::string m_queryStrategy;
+    std::map<std::string, std::vector<std::string>> m_collections; //!< by chaincode
     Ptr<UniformRandomVariable> m_random; //!< chooses endorsers and orderers
     Servers m_servers;
     std::map<std::string, Ptr<GrpcClient>> m_connections; //!< by the server's name

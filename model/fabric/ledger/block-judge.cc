@@ -7,6 +7,7 @@
 #include "block-judge.h"
 
 #include "fabric-common.pb.h"
+#include "private-write-set.h"
 
 #include "ns3/ordered-envelope.h"
 
@@ -104,6 +105,10 @@ BlockJudge::JudgeResults(TxReadWrites reads, uint32_t index, FabricLedger::Commi
     }
     for (const auto& entry : reads.namespaces)
     {
+        if (!FindHashedCollection(entry.name).empty())
+        {
+            continue; // private data has no history
+        }
         for (const auto& write : entry.set.writes())
         {
             m_writes.push_back({index, entry.name, write.key()});

@@ -74,6 +74,12 @@ FabricLedger::CommitBlock(fabric::Block&& block, const std::vector<uint8_t>& cod
 }
 
 void
+FabricLedger::ApplyPrivateUpdates(StateUpdates updates)
+{
+    m_state.Apply(std::move(updates));
+}
+
+void
 FabricLedger::WriteMetadata(fabric::Block& block,
                             const std::vector<uint8_t>& codes,
                             const std::string& updates)

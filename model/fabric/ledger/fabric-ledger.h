@@ -40,7 +40,8 @@ class Block;
  *     const VersionedValue* asset = ledger.GetState().Find("basic", "asset1");
  *
  * Source: Hyperledger Fabric v2.4.3, core/ledger/kvledger/kv_ledger.go.
- * Left out: private data; the state entry of a channel's configuration (read it off the block).
+ * It keeps the hashes of private data; a peer adds the values that it has.
+ * Left out: the state entry of a channel's configuration (read it off the block).
  */
 class FabricLedger
 {
@@ -111,6 +112,9 @@ class FabricLedger
      * PHANTOM_READ_CONFLICT
      */
     Commit CommitBlock(fabric::Block&& block, const std::vector<uint8_t>& codes);
+
+    /// Changes the private state, and deletes hashes that expire. No commit hash covers that.
+    void ApplyPrivateUpdates(StateUpdates updates);
 
     bool HasTransaction(const std::string& txId) const;
     std::optional<BlockStore::Position> FindTransaction(const std::string& txId) const;

@@ -6,6 +6,7 @@
 
 #include "mvcc-validator.h"
 
+#include "private-write-set.h"
 #include "range-query-reads.h"
 
 #include <algorithm>
@@ -94,6 +95,35 @@ VisitRange(const StateDatabase& state,
     }
 }
 
+/// Reads the reads and writes of a HashedRWSet, with the hashes as keys and values.
+/// @return whether it is one
+bool
+DecodeHashes(const std::string& bytes, fabric::KVRWSet& set)
+{
+    fabric::HashedRWSet hashed;
+    if (!hashed.ParseFromString(bytes))
+    {
+        return false;
+    }
+    for (const auto& entry : hashed.hashed_reads())
+    {
+        auto& read = *set.add_reads();
+        read.set_key(entry.key_hash());
+        if (entry.has_version())
+        {
+            *read.mutable_version() = entry.version();
+        }
+    }
+    for (const auto& entry : hashed.hashed_writes())
+    {
+        auto& write = *set.add_writes();
+        write.set_key(entry.key_hash());
+        write.set_is_delete(entry.is_delete());
+        write.set_value(entry.value_hash());
+    }
+    return true;
+}
+
 } // namespace
 
 std::optional<TxReadWrites>
@@ -124,6 +154,15 @@ TxReadWrites::Decode(std::string_view results)
                 }
             }
         }
+        for (const auto& collection : entry.collection_hashed_rwset())
+        {
+            auto& hashes = decoded.namespaces.emplace_back();
+            hashes.name = GetHashedNamespace(entry.namespace_(), collection.collection_name());
+            if (!DecodeHashes(collection.hashed_rwset(), hashes.set))
+            {
+                return std::nullopt;
+            }
+        }
     }
     return decoded;
 }
@@ -143,7 +182,8 @@ MvccValidator::FindConflict(const TxReadWrites& transaction) const
             if (!IsUnchanged(name, read))
             {
                 const bool wasGood = MvccValidator(m_state).IsUnchanged(name, read);
-                return ReadConflict{read.key(), std::nullopt, wasGood};
+                const std::string collection(FindHashedCollection(name));
+                return ReadConflict{read.key(), std::nullopt, wasGood, {}, collection};
             }
         }
         for (const auto& query : set.range_queries_info())

@@ -34,6 +34,7 @@ struct TxReadWrites
         fabric::KVRWSet set;
     };
 
+    /// The hashes of each private data collection count as a namespace (GetHashedNamespace).
     std::vector<Namespace> namespaces;
     std::vector<WrittenKey> policies{}; //!< the writes of keys' endorsement policies
 

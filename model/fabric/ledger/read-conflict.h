@@ -28,6 +28,7 @@ struct ReadConflict
     std::optional<std::string> rangeEnd; //!< none: a single key; empty: a range without an end
     bool isWithinBlock{false};           //!< the read was still good when its block began
     std::string transactionId{};
+    std::string collection{}; //!< of a private key, of which `key` is then the SHA-256
 };
 
 } // namespace iotledger

@@ -6,6 +6,8 @@
 
 #include "state-updates.h"
 
+#include "private-write-set.h"
+
 #include <utility>
 
 namespace ns3
@@ -101,17 +103,21 @@ std::string
 StateUpdates::Encode() const
 {
     std::string batch;
+    std::string_view lastName;
     for (const auto& [name, entries] : m_namespaces)
     {
         if (name.empty())
         {
             continue;
         }
-        std::string_view shownName = name;
+        auto collection = FindHashedCollection(name);
+        const auto ownName = std::string_view(name).substr(0, name.find(HASHED_NAMESPACE_MARK));
+        auto shownName = std::exchange(lastName, ownName) == ownName ? std::string_view() : ownName;
         for (const auto& [key, update] : entries)
         {
             std::string write;
             AppendField(write, 1, std::exchange(shownName, {}));
+            AppendField(write, 2, std::exchange(collection, {}));
             AppendField(write, 3, key);
             if (!update.value)
             {

@@ -64,7 +64,8 @@ class StateUpdates
      *     KVWriteProto { string namespace = 1; string collection = 2; bytes key = 3;
      *                    bool isDelete = 4; bytes value = 5; bytes version_bytes = 6; }
      *
-     * in the order of namespaces and keys. Only the first key of a namespace names it. As in
+     * in the order of namespaces and keys. Only the first key of a namespace names it, and
+     * likewise the first hashed key of a collection. As in
      * Fabric, the nameless namespace, that of the channel's configuration, is left out.
      */
     std::string Encode() const;

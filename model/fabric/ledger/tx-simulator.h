@@ -36,7 +36,8 @@ class RangeQueryReads;
  *
  * Source: Hyperledger Fabric v2.4.3, core/ledger/kvledger/txmgmt/txmgr (tx_simulator.go,
  * query_executor.go) and rwsetutil/rwset_builder.go.
- * Left out: private data collections, rich queries.
+ * PrivateSimulator does the same for private data collections.
+ * Left out: rich queries.
  */
 class TxSimulator
 {

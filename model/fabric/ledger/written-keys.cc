@@ -6,6 +6,8 @@
 
 #include "written-keys.h"
 
+#include "private-write-set.h"
+
 #include <iterator>
 #include <utility>
 
@@ -53,7 +55,7 @@ ListWrittenKeys(const fabric::NsReadWriteSet& sets)
     for (const auto& collection : sets.collection_hashed_rwset())
     {
         const auto& name = collection.collection_name();
-        const auto space = chaincode + "$$h" + name;
+        const auto space = GetHashedNamespace(chaincode, name);
         fabric::HashedRWSet hashed;
         hashed.ParseFromString(collection.hashed_rwset());
         for (const auto& write : hashed.hashed_writes())

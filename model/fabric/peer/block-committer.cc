@@ -21,10 +21,13 @@ namespace ns3
 namespace iotledger
 {
 
-BlockCommitter::BlockCommitter(const PeerRuntime& runtime, PeerChannel& channel)
+BlockCommitter::BlockCommitter(const PeerRuntime& runtime,
+                               PeerChannel& channel,
+                               PrivateDataPuller& puller)
     : m_runtime(runtime),
       m_channel(channel),
-      m_validator(runtime, channel)
+      m_validator(runtime, channel),
+      m_privateData(runtime, channel, puller)
 {
 }
 
@@ -62,7 +65,8 @@ BlockCommitter::Validate(SharedBytes bytes)
     }
     m_bytes = bytes.GetSize();
     m_transactions = m_block->data().data_size();
-    m_validator.Validate(*m_block, [this](const std::vector<uint8_t>& codes) { Append(codes); });
+    m_validator.Validate(*m_block,
+                         [this](const std::vector<uint8_t>& codes) { GatherPrivateData(codes); });
 }
 
 void
@@ -83,14 +87,21 @@ BlockCommitter::PerTransaction(Time fixed, Time each) const
 }
 
 void
-BlockCommitter::Append(const std::vector<uint8_t>& codes)
+BlockCommitter::GatherPrivateData(const std::vector<uint8_t>& codes)
 {
     m_codes = codes;
+    m_runtime.traces.blockValidated(m_channel.GetName(), m_block->header().number());
+    m_privateData.Retrieve(m_validator.GetPrivateWriters(), codes, [this] { Append(); });
+}
+
+void
+BlockCommitter::Append()
+{
     if (auto* causes = CauseObserver::Get())
     {
         causes->NameSubject("commit of block " + std::to_string(m_block->header().number()));
     }
-    m_runtime.traces.blockValidated(m_channel.GetName(), m_block->header().number());
+    m_bytes += m_privateData.GetBytes();
     const auto& costs = m_runtime.costs;
     m_runtime.Run(PerTransaction(costs.appendBlock,
                                  costs.stateValidateTransaction + costs.appendTransaction) +
@@ -113,6 +124,7 @@ BlockCommitter::WriteState()
     const auto& costs = m_runtime.costs;
     // Nobody reads the state until the lock is released, so it may change at once.
     m_commit = m_channel.kept.ledger.CommitBlock(std::move(*m_block), m_codes);
+    m_privateData.Commit(m_commit);
     if (!m_commit.conflicts.empty())
     {
         m_runtime.traces.conflictsFound(m_channel.GetName(), m_commit.number, m_commit.conflicts);

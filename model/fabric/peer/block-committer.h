@@ -9,6 +9,7 @@
 
 #include "block-validator.h"
 #include "fabric-common.pb.h"
+#include "private-data-coordinator.h"
 
 #include "ns3/fabric-ledger.h"
 #include "ns3/nstime.h"
@@ -29,9 +30,9 @@ class PeerRuntime;
  * @brief Takes the blocks from a channel's buffer one after the other, validates and commits them.
  * Internal.
  *
- * For each block it validates signatures and endorsements, then the versions read. It writes the
- * block file, the index, the state (under its lock) and the history, each with a disk sync. Then it
- * tells the listeners, and goes on to the next block.
+ * For each block it validates signatures and endorsements, gathers its private data, and then
+ * validates the versions read. It writes the block file, the index, the state (under its lock) and
+ * the history, each with a disk sync. Then it tells the listeners, and goes on to the next block.
  *
  * A block that does not name the hash of the ledger's last block is refused, and the committer
  * waits for another block of that number. Fabric's peer panics instead.
@@ -43,7 +44,7 @@ class PeerRuntime;
 class BlockCommitter
 {
   public:
-    BlockCommitter(const PeerRuntime& runtime, PeerChannel& channel);
+    BlockCommitter(const PeerRuntime& runtime, PeerChannel& channel, PrivateDataPuller& puller);
 
     /// Begins with the next block if it has come and no other is being worked on.
     void Continue();
@@ -52,7 +53,8 @@ class BlockCommitter
     void Validate(SharedBytes bytes);
     /// Refuses a block that does not follow the ledger's last one.
     void Refuse();
-    void Append(const std::vector<uint8_t>& codes);
+    void GatherPrivateData(const std::vector<uint8_t>& codes);
+    void Append();
     void Index();
     void WriteState();
     void WriteHistory();
@@ -63,6 +65,7 @@ class BlockCommitter
     const PeerRuntime& m_runtime;
     PeerChannel& m_channel;
     BlockValidator m_validator;
+    PrivateDataCoordinator m_privateData;
     bool m_isBusy{false};
     std::unique_ptr<fabric::Block> m_block; //!< being worked on
     uint64_t m_bytes{0};                    //!< [B] of it

@@ -98,26 +98,26 @@ BlockEventStream::Serve(const PeerRuntime& runtime,
                         const Channels& channels,
                         std::shared_ptr<ConcurrencyLimit> limit,
                         Ptr<GrpcStream> stream,
-                        bool isFiltered)
+                        Content content)
 {
     if (!limit->TryAcquire())
     {
         stream->End(limit->GetRefusal());
         return;
     }
-    std::make_shared<BlockEventStream>(runtime, channels, limit, stream, isFiltered)->Start();
+    std::make_shared<BlockEventStream>(runtime, channels, limit, stream, content)->Start();
 }
 
 BlockEventStream::BlockEventStream(const PeerRuntime& runtime,
                                    const Channels& channels,
                                    std::shared_ptr<ConcurrencyLimit> limit,
                                    Ptr<GrpcStream> stream,
-                                   bool isFiltered)
+                                   Content content)
     : DeliverSession(std::move(stream)),
       m_runtime(runtime),
       m_channels(channels),
       m_limit(std::move(limit)),
-      m_isFiltered(isFiltered)
+      m_content(content)
 {
 }
 
@@ -138,8 +138,10 @@ MspManager::Identity
 BlockEventStream::FindReader(const OrderedEnvelope& request, Time& cost)
 {
     const auto verdict = m_channel->Authorize({request.creator, request.payload, request.signature},
-                                              m_isFiltered ? "event/FilteredBlock" : "event/Block");
+                                              m_content == Content::FILTERED ? "event/FilteredBlock"
+                                                                             : "event/Block");
     cost += verdict.cost;
+    m_signer = verdict.identity;
     return verdict.identity;
 }
 
@@ -155,7 +157,11 @@ BlockEventStream::Read(uint64_t number)
     const auto block = m_channel->kept.ledger.GetBlock(number);
     const auto cost =
         m_runtime.costs.readBlock + CostOfBytes(m_runtime.costs.blockByte, block.GetSize());
-    if (!m_isFiltered)
+    if (m_content == Content::WITH_PRIVATE_DATA)
+    {
+        return AddPrivateData(number, block, cost);
+    }
+    if (m_content == Content::BLOCKS)
     {
         return {MakeResponse(block), cost};
     }
@@ -168,6 +174,33 @@ BlockEventStream::Read(uint64_t number)
         bytes = EncodeMessage(response);
     }
     return {bytes, cost};
+}
+
+Costed<SharedBytes>
+BlockEventStream::AddPrivateData(uint64_t number, const SharedBytes& block, Time cost)
+{
+    fabric::PeerDeliverResponse response;
+    auto& both = *response.mutable_block_and_private_data();
+    DecodeMessage(*both.mutable_block(), block);
+    const auto& store = m_channel->kept.privateData;
+    for (const auto& id : store.List(number))
+    {
+        cost += m_runtime.costs.privateWriteSet + m_channel->collections.DrawMembershipCost(1);
+        const auto collection = m_channel->collections.Find(id.chaincode, id.collection);
+        if (!collection || !collection->members.Evaluate({m_signer}))
+        {
+            continue;
+        }
+        auto& sets = *(*both.mutable_private_data_map())[id.transaction].mutable_ns_pvt_rwset();
+        if (sets.empty() || sets.rbegin()->namespace_() != id.chaincode)
+        {
+            sets.Add()->set_namespace_(id.chaincode);
+        }
+        auto& set = *sets.rbegin()->add_collection_pvt_rwset();
+        set.set_collection_name(id.collection);
+        set.set_rwset(store.Find(id).value_or(""));
+    }
+    return {EncodeMessage(response), cost};
 }
 
 void

@@ -25,29 +25,35 @@ class PeerChannel;
 class PeerRuntime;
 
 /**
- * @brief One Deliver or DeliverFiltered call at a peer. Internal.
+ * @brief One Deliver, DeliverFiltered or DeliverWithPrivateData call at a peer. Internal.
  *
  * Source: Hyperledger Fabric v2.4.3, core/peer/deliverevents.go and
  * internal/peer/node/grpc_limiters.go.
- * Left out: DeliverWithPrivateData.
  */
 class BlockEventStream : public DeliverSession
 {
   public:
     using Channels = std::map<std::string, std::unique_ptr<PeerChannel>>;
 
+    enum class Content
+    {
+        BLOCKS,
+        FILTERED,
+        WITH_PRIVATE_DATA, //!< that the peer has, of the collections that the reader is a member of
+    };
+
     /// Serves a call, which counts towards @p limit until it ends.
     static void Serve(const PeerRuntime& runtime,
                       const Channels& channels,
                       std::shared_ptr<ConcurrencyLimit> limit,
                       Ptr<GrpcStream> stream,
-                      bool isFiltered);
+                      Content content);
 
     BlockEventStream(const PeerRuntime& runtime,
                      const Channels& channels,
                      std::shared_ptr<ConcurrencyLimit> limit,
                      Ptr<GrpcStream> stream,
-                     bool isFiltered);
+                     Content content);
     ~BlockEventStream() override;
 
   private:
@@ -56,11 +62,13 @@ class BlockEventStream : public DeliverSession
     int64_t GetEpoch() const override;
     Costed<SharedBytes> Read(uint64_t number) override;
     void Run(Time cost, std::function<void()> task) override;
+    Costed<SharedBytes> AddPrivateData(uint64_t number, const SharedBytes& block, Time cost);
 
     const PeerRuntime& m_runtime;
     const Channels& m_channels;
     std::shared_ptr<ConcurrencyLimit> m_limit;
-    bool m_isFiltered;
+    Content m_content;
+    MspManager::Identity m_signer;   //!< of the request being served
     PeerChannel* m_channel{nullptr}; //!< of the request being served
 };
 

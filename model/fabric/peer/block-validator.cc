@@ -31,8 +31,15 @@ BlockValidator::Validate(const fabric::Block& block, Done done)
 {
     m_block = &block;
     m_done = std::move(done);
+    m_privateWriters.clear();
     m_codes.assign(block.data().data_size(), fabric::NOT_VALIDATED);
     m_runtime.Run(m_runtime.costs.validateBlock, [this] { StartWorkers(); });
+}
+
+const std::map<uint32_t, std::shared_ptr<const CheckedTransaction>>&
+BlockValidator::GetPrivateWriters() const
+{
+    return m_privateWriters;
 }
 
 void
@@ -63,7 +70,12 @@ BlockValidator::StartWorker(int first, int end)
     for (int index = first; index < end; index++)
     {
         const auto& envelope = m_block->data().data(index);
-        const auto judgement = Judge(envelope);
+        const auto checked = CheckTransaction(envelope);
+        if (!checked->collections.empty())
+        {
+            m_privateWriters[index] = checked;
+        }
+        const auto judgement = Judge(*checked, envelope);
         cost += m_runtime.costs.validateTransaction +
                 CostOfBytes(m_runtime.costs.validateByte, envelope.size()) + judgement.cost;
         codes.push_back(judgement.code);
@@ -78,10 +90,8 @@ BlockValidator::StartWorker(int first, int end)
 }
 
 BlockValidator::Judgement
-BlockValidator::Judge(const std::string& envelope)
+BlockValidator::Judge(const CheckedTransaction& transaction, const std::string& envelope)
 {
-    const auto checked = CheckTransaction(envelope);
-    const auto& transaction = *checked;
     if (transaction.code != fabric::VALID)
     {
         return {transaction.code, Time()};

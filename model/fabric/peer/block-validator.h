@@ -15,6 +15,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <vector>
 
@@ -50,6 +51,9 @@ class BlockValidator
     /// calls
     void Validate(const fabric::Block& block, Done done);
 
+    /// @return the last block's transactions that write private data, valid or not, by index
+    const std::map<uint32_t, std::shared_ptr<const CheckedTransaction>>& GetPrivateWriters() const;
+
   private:
     struct Judgement
     {
@@ -61,7 +65,7 @@ class BlockValidator
 
     /// Judges transactions [@p first, @p end) as one task.
     void StartWorker(int first, int end);
-    Judgement Judge(const std::string& envelope);
+    Judgement Judge(const CheckedTransaction& transaction, const std::string& envelope);
 
     const PeerRuntime& m_runtime;
     PeerChannel& m_channel;
@@ -69,6 +73,7 @@ class BlockValidator
     const fabric::Block* m_block{nullptr};
     Done m_done;
     std::vector<uint8_t> m_codes;
+    std::map<uint32_t, std::shared_ptr<const CheckedTransaction>> m_privateWriters;
     int m_running{0}; //!< workers
 };
 

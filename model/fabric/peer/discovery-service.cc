@@ -6,6 +6,7 @@
 
 #include "discovery-service.h"
 
+#include "collection-interest.h"
 #include "gateway-endorsement.h"
 #include "peer-channel.h"
 #include "peer-runtime.h"
@@ -15,6 +16,7 @@
 #include "ns3/fabric-message.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <vector>
 
@@ -229,7 +231,16 @@ DiscoveryService::DescribeEndorsers(const fabric::DiscoveryQuery& query) const
         }
         auto& descriptor = *result.mutable_cc_query_res()->add_content();
         descriptor.set_chaincode(chaincodes.front());
-        const auto groups = AddEndorsers(descriptor, chaincodes, peers);
+        std::vector<GossipService::SignedPeer> members;
+        std::copy_if(peers.begin(),
+                     peers.end(),
+                     std::back_inserter(members),
+                     [&](const auto& peer) {
+                         return MayEndorse(m_channels.at(query.channel())->collections,
+                                           interest,
+                                           peer.mspId);
+                     });
+        const auto groups = AddEndorsers(descriptor, chaincodes, members);
         AddLayouts(descriptor,
                    FindLayouts(m_runtime, *m_channels.at(query.channel()), interest),
                    groups);

@@ -83,7 +83,8 @@ EndorsementValidator::JudgeWrites(const CheckedTransaction& transaction,
                : ofChaincode            ? fabric::ENDORSEMENT_POLICY_FAILURE
                                         : fabric::INVALID_CHAINCODE;
     }
-    std::set<const Policy*> met; // of the policies that several keys share
+    std::set<std::string> checked; // collections; an empty name stands for the public state
+    bool hasMetChaincodes = false;
     for (const auto& write : writes)
     {
         if (m_changed.count({write.space, write.key}) > 0)
@@ -98,9 +99,14 @@ EndorsementValidator::JudgeWrites(const CheckedTransaction& transaction,
                 return fabric::ENDORSEMENT_POLICY_FAILURE;
             }
         }
-        else if (met.insert(ofChaincode.get()).second && !isMet(ofChaincode.get()))
+        else if (checked.insert(write.collection).second)
         {
-            return fabric::ENDORSEMENT_POLICY_FAILURE;
+            const auto policy = m_channel.FindEndorsementPolicy(chaincode, write.collection);
+            const bool isShared = policy == ofChaincode; // by the collections without their own
+            if (!(isShared && std::exchange(hasMetChaincodes, true)) && !isMet(policy.get()))
+            {
+                return fabric::ENDORSEMENT_POLICY_FAILURE;
+            }
         }
     }
     return fabric::VALID;

@@ -30,7 +30,8 @@ struct WrittenKey;
  * Internal.
  *
  * A write of a key's value or policy must meet the policy that the key had before this block. If
- * the key had none, it must meet the chaincode's, as must a transaction that writes nothing. Once a
+ * the key had none, it must meet its collection's policy, or else the chaincode's, as must a
+ * transaction that writes nothing. Once a
  * transaction of the block has met these policies with a write of a key's policy, all later writes
  * of that key in the block fail, even if that transaction has a read conflict.
  *

@@ -6,11 +6,13 @@
 
 #include "endorser.h"
 
+#include "collection-interest.h"
 #include "fabric-rwset.pb.h"
 #include "key-policy-interest.h"
 #include "ledger-querier.h"
 #include "peer-channel.h"
 #include "peer-runtime.h"
+#include "private-data-distributor.h"
 
 #include "ns3/fabric-message.h"
 #include "ns3/fabric-signer.h"
@@ -65,20 +67,25 @@ Enter(PeerChannel& channel,
     call.isAllowed = [&channel, claimed](const std::string& resource) {
         return channel.Authorize(claimed, resource).identity != nullptr;
     };
+    call.findAccess = [&channel, claimed](const std::string& name, const std::string& collection) {
+        auto verdict = channel.Verify(claimed, MspManager::NO_TIME);
+        return channel.collections.FindAccess(name, collection, verdict.identity, verdict.cost);
+    };
     return &channel.kept.chaincodes;
 }
 
-/// Names in @p response the chaincodes whose endorsement policies the transaction must meet
-/// (endorser.go, buildChaincodeInterest).
+/// Names in @p response the chaincodes and collections whose endorsement policies the transaction
+/// must meet (endorser.go, buildChaincodeInterest).
 void
-AddInterest(const SharedBytes& readWriteSet, fabric::ProposalResponse& response)
+AddInterest(const ChaincodeContainer::Result& result, fabric::ProposalResponse& response)
 {
     fabric::TxReadWriteSet sets;
-    DecodeMessage(sets, readWriteSet);
+    DecodeMessage(sets, result.readWriteSet);
     auto* interest = response.mutable_interest();
     for (const auto& set : sets.ns_rwset())
     {
-        if (set.namespace_() != "_lifecycle")
+        if (set.namespace_() != "_lifecycle" &&
+            AddCollectionCalls(set, result.privateData.valuesRead, *interest))
         {
             interest->add_chaincodes()->set_name(set.namespace_());
         }
@@ -97,6 +104,7 @@ struct Endorser::Job
     PeerChannel* channel{nullptr}; //!< null until it is found
     MspManager::Identity creator;  //!< null unless it may propose
     ChaincodeContainer::Result result;
+    uint64_t height{0};    //!< [block] of the ledger that it has read
     uint64_t execution{0}; //!< its number
     Time overdueAt;        //!< when the chaincode is given up
     uint32_t exchangesLeft{0};
@@ -107,9 +115,12 @@ struct Endorser::Job
     Outcome outcome;
 };
 
-Endorser::Endorser(const PeerRuntime& runtime, const Channels& channels)
+Endorser::Endorser(const PeerRuntime& runtime,
+                   const Channels& channels,
+                   PrivateDataDistributor& distributor)
     : m_runtime(runtime),
-      m_channels(channels)
+      m_channels(channels),
+      m_distributor(distributor)
 {
 }
 
@@ -201,6 +212,12 @@ Endorser::Simulate(const JobPtr& job)
         const auto other = m_channels.find(name);
         return other == m_channels.end() ? nullptr : Enter(*other->second, job->proposal, copy);
     };
+    Time membershipCost;
+    call.mayPurge = m_runtime.settings.release->purgesPrivateData;
+    call.findAccess = [&job, &membershipCost](const std::string& name,
+                                              const std::string& collection) {
+        return job->channel->collections.FindAccess(name, collection, job->creator, membershipCost);
+    };
     job->result = job->channel->kept.chaincodes.Execute(call);
     if (!job->result.isFound)
     {
@@ -220,7 +237,8 @@ Endorser::Simulate(const JobPtr& job)
         m_runtime.traces.chaincodeExecuted(call.chaincode, call.arguments.front(), work);
     }
     job->chaincodeSide = NanoSeconds(work.GetNanoSeconds() / job->exchangesLeft);
-    const auto own = costs.simulate + costs.stateRoundTrip * counts.GetRoundTrips();
+    const auto own =
+        membershipCost + costs.simulate + costs.stateRoundTrip * counts.GetRoundTrips();
     job->peerSide = NanoSeconds(own.GetNanoSeconds() / job->exchangesLeft);
     job->execution = m_executions++;
     job->overdueAt = Simulator::Now() + m_runtime.settings.executeTimeout;
@@ -290,24 +308,43 @@ Endorser::Exchange(const JobPtr& job)
             }
             else
             {
-                Endorse(job);
+                EndSimulation(job);
             }
         });
     });
 }
 
 void
-Endorser::Endorse(const JobPtr& job)
+Endorser::EndSimulation(const JobPtr& job)
 {
     m_executing.erase(job->execution);
     const auto& ledger = job->channel->kept.ledger; // it may change once the lock is released
-    const auto height = ledger.GetHeight();
-    AddInterest(job->result.readWriteSet, job->outcome.response);
+    job->height = ledger.GetHeight();
+    AddInterest(job->result, job->outcome.response);
     AddKeyPolicies(job->result.readWriteSet,
                    ledger.GetState(),
                    *job->outcome.response.mutable_interest());
     job->isLocked = false;
     job->channel->lock.UnlockForReading();
+    const auto& sets = job->result.privateData.writeSets;
+    if (sets.empty())
+    {
+        Endorse(job);
+        return;
+    }
+    m_distributor.Distribute(*job->channel,
+                             job->unpacked.GetTransactionId(),
+                             sets,
+                             [this, job](const std::string& error) {
+                                 error.empty()
+                                     ? Endorse(job)
+                                     : Refuse(job, "error in simulation: " + error, false);
+                             });
+}
+
+void
+Endorser::Endorse(const JobPtr& job)
+{
     const auto& result = job->result;
     fabric::ChaincodeAction action;
     action.set_results(ToText(result.readWriteSet));
@@ -328,7 +365,7 @@ Endorser::Endorse(const JobPtr& job)
                                        job->unpacked.GetTransactionId(),
                                        job->unpacked.chaincode,
                                        {arguments.begin(), arguments.end()},
-                                       height,
+                                       job->height,
                                        payload,
                                        result.hasUnrecordedReads,
                                        job->hasUsedOtherChannel});

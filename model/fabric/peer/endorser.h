@@ -23,6 +23,7 @@ namespace iotledger
 
 class PeerChannel;
 class PeerRuntime;
+class PrivateDataDistributor;
 
 /**
  * @brief Simulates proposals and signs the results. Internal.
@@ -49,7 +50,9 @@ class Endorser
     using Done = std::function<void(const Outcome& outcome)>;
     using Channels = std::map<std::string, std::unique_ptr<PeerChannel>>;
 
-    Endorser(const PeerRuntime& runtime, const Channels& channels);
+    Endorser(const PeerRuntime& runtime,
+             const Channels& channels,
+             PrivateDataDistributor& distributor);
 
     /**
      * @param epoch [s] since 1970 at which the creator's certificate must be valid, or
@@ -72,12 +75,15 @@ class Endorser
     /// Sets the timer to the timeout of the call that has been running longest.
     void AwaitTimeout();
     void EndOverdue();
+    /// Releases the lock, and disseminates the private data that the chaincode has written.
+    void EndSimulation(const JobPtr& job);
     void Endorse(const JobPtr& job);
     void Finish(const JobPtr& job);
     void Refuse(const JobPtr& job, const std::string& reason, bool isError);
 
     const PeerRuntime& m_runtime;
     const Channels& m_channels;
+    PrivateDataDistributor& m_distributor;
     std::map<uint64_t, JobPtr> m_executing; //!< whose chaincode is at work, by order of its start
     uint64_t m_executions{0};               //!< so far
     bool m_isTimed{false};                  //!< an event will look for one that is overdue

@@ -136,6 +136,12 @@ FabricPeerCosts::GetTypeId()
             "Comparing the versions that a transaction read",
             MicroSeconds(63),
             CostSource::MEASURED);
+        AddCostAttribute<&Costs::privateWriteSet>(
+            id,
+            "PrivateWriteSet",
+            "Storing, looking up, requesting or serving a transaction's private data of one "
+            "collection",
+            MicroSeconds(200));
         AddCostAttribute<&Costs::appendBlock>(id,
                                               "AppendBlock",
                                               "Appending a block to its file, without the sync",

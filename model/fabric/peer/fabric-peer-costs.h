@@ -64,6 +64,9 @@ struct FabricPeerCosts : public Object
     Time readBlock;                //!< reading a block back for listeners to blocks or events
     uint64_t indexEntryBytes;      //!< [B] that an entry of the index or of the history writes
     double background; //!< share of a core used when idle, beyond what gossip is charged for
+
+    /// Storing, looking up, requesting or serving one collection's write set of one transaction.
+    Time privateWriteSet;
 };
 
 } // namespace iotledger

@@ -70,14 +70,13 @@ FabricPeer::GetTypeId()
                           UintegerValue(2500),
                           MakeUintegerAccessor(&FabricPeer::deliverLimit),
                           MakeUintegerChecker<uint32_t>())
-            .AddAttribute(
-                "GatewayConcurrency",
-                "Maximum number of concurrent gateway calls per peer, including waiting "
-                "CommitStatus calls. 0: no limit. Source: core.yaml, "
-                "peer.limits.concurrency.gatewayService.",
-                UintegerValue(500),
-                MakeUintegerAccessor(&FabricPeer::gatewayLimit),
-                MakeUintegerChecker<uint32_t>())
+            .AddAttribute("GatewayConcurrency",
+                          "Maximum number of concurrent gateway calls per peer, including waiting "
+                          "CommitStatus calls. 0: no limit. Source: core.yaml, "
+                          "peer.limits.concurrency.gatewayService.",
+                          UintegerValue(500),
+                          MakeUintegerAccessor(&FabricPeer::gatewayLimit),
+                          MakeUintegerChecker<uint32_t>())
             .AddAttribute(
                 "ValidatorPoolSize",
                 "Number of a block's transactions that a peer validates in parallel. 0: the number "
@@ -145,13 +144,12 @@ FabricPeer::GetTypeId()
                 TimeValue(Seconds(4)),
                 MakeTimeAccessor(&FabricPeer::stateInfoInterval),
                 MakeTimeChecker(shortest))
-            .AddAttribute(
-                "AliveTimeInterval",
-                "Interval between a peer's alive messages. Source: core.yaml, "
-                "peer.gossip.aliveTimeInterval.",
-                TimeValue(Seconds(5)),
-                MakeTimeAccessor(&FabricPeer::aliveInterval),
-                MakeTimeChecker(shortest))
+            .AddAttribute("AliveTimeInterval",
+                          "Interval between a peer's alive messages. Source: core.yaml, "
+                          "peer.gossip.aliveTimeInterval.",
+                          TimeValue(Seconds(5)),
+                          MakeTimeAccessor(&FabricPeer::aliveInterval),
+                          MakeTimeChecker(shortest))
             .AddAttribute("AliveExpirationTimeout",
                           "Timeout after which a silent peer is considered dead. Source: "
                           "core.yaml, peer.gossip.aliveExpirationTimeout.",
@@ -188,6 +186,80 @@ FabricPeer::GetTypeId()
                           UintegerValue(3),
                           MakeUintegerAccessor(&FabricPeer::propagationPeers),
                           MakeUintegerChecker<uint32_t>())
+            .AddAttribute("PullRetryThreshold",
+                          "How long a peer tries to pull a block's missing private data before it"
+                          " commits the block without it. Later blocks wait meanwhile. Source: "
+                          "core.yaml, peer.gossip.pvtData.pullRetryThreshold.",
+                          TimeValue(Seconds(60)),
+                          MakeTimeAccessor(&FabricPeer::pullRetryThreshold),
+                          MakeTimeChecker(Seconds(0)))
+            .AddAttribute("TransientstoreMaxBlockRetention",
+                          "Number of blocks for which a peer at least keeps the private data of a"
+                          " transaction that is not committed. Source: core.yaml, "
+                          "peer.gossip.pvtData.transientstoreMaxBlockRetention.",
+                          UintegerValue(20000),
+                          MakeUintegerAccessor(&FabricPeer::transientBlockRetention),
+                          MakeUintegerChecker<uint32_t>(1))
+            .AddAttribute("PushAckTimeout",
+                          "Timeout for a peer to acknowledge the private data that an endorser "
+                          "pushes to it. Source: core.yaml, peer.gossip.pvtData.pushAckTimeout.",
+                          TimeValue(Seconds(3)),
+                          MakeTimeAccessor(&FabricPeer::pushAckTimeout),
+                          MakeTimeChecker(NanoSeconds(1)))
+            .AddAttribute("BtlPullMargin",
+                          "A peer does not pull private data that expires within this number of "
+                          "blocks. Source: core.yaml, peer.gossip.pvtData.btlPullMargin.",
+                          UintegerValue(10),
+                          MakeUintegerAccessor(&FabricPeer::btlPullMargin),
+                          MakeUintegerChecker<uint32_t>())
+            .AddAttribute("ReconcileBatchSize",
+                          "Number of blocks whose missing private data a peer requests at once "
+                          "during reconciliation. Source: core.yaml, "
+                          "peer.gossip.pvtData.reconcileBatchSize.",
+                          UintegerValue(10),
+                          MakeUintegerAccessor(&FabricPeer::reconcileBatchSize),
+                          MakeUintegerChecker<uint32_t>(1))
+            .AddAttribute("ReconcileSleepInterval",
+                          "Pause between a peer's attempts to fetch the private data that its "
+                          "committed blocks lack. Source: core.yaml, "
+                          "peer.gossip.pvtData.reconcileSleepInterval.",
+                          TimeValue(Seconds(60)),
+                          MakeTimeAccessor(&FabricPeer::reconcileSleepInterval),
+                          MakeTimeChecker(shortest))
+            .AddAttribute("ReconciliationEnabled",
+                          "Whether a peer fetches the private data that its committed blocks "
+                          "lack. Source: core.yaml, peer.gossip.pvtData.reconciliationEnabled.",
+                          BooleanValue(true),
+                          MakeBooleanAccessor(&FabricPeer::isReconciliationEnabled),
+                          MakeBooleanChecker())
+            .AddAttribute("SkipPullingInvalidTransactionsDuringCommit",
+                          "Whether a peer leaves the private data of transactions with invalid "
+                          "signatures or endorsements to reconciliation. Source: core.yaml, "
+                          "peer.gossip.pvtData.skipPullingInvalidTransactionsDuringCommit.",
+                          BooleanValue(false),
+                          MakeBooleanAccessor(&FabricPeer::skipsPullingInvalid),
+                          MakeBooleanChecker())
+            .AddAttribute("ImplicitRequiredPeerCount",
+                          "Number of other peers that must acknowledge an endorser's writes to "
+                          "its organization's implicit collection. Source: core.yaml, "
+                          "peer.gossip.pvtData.implicitCollectionDisseminationPolicy.",
+                          UintegerValue(0),
+                          MakeUintegerAccessor(&FabricPeer::implicitRequiredPeerCount),
+                          MakeUintegerChecker<uint32_t>(0, INT32_MAX))
+            .AddAttribute("ImplicitMaxPeerCount",
+                          "Maximum number of other peers to which an endorser pushes writes to "
+                          "its organization's implicit collection. Source: core.yaml, "
+                          "peer.gossip.pvtData.implicitCollectionDisseminationPolicy.",
+                          UintegerValue(1),
+                          MakeUintegerAccessor(&FabricPeer::implicitMaxPeerCount),
+                          MakeUintegerChecker<uint32_t>(0, INT32_MAX))
+            .AddAttribute("DeprioritizedDataReconcilerInterval",
+                          "Interval at which a peer asks again for private data that the other "
+                          "members could not supply during reconciliation. Source: core.yaml, "
+                          "ledger.pvtdataStore.deprioritizedDataReconcilerInterval.",
+                          TimeValue(Seconds(3600)),
+                          MakeTimeAccessor(&FabricPeer::deprioritizedInterval),
+                          MakeTimeChecker(shortest))
             .AddTraceSource("BlockReceived",
                             "A new block has been verified and waits for validation.",
                             MakeTraceSourceAccessor(&FabricPeer::blockReceived),
@@ -212,6 +284,15 @@ FabricPeer::GetTypeId()
                             "A chaincode has answered a proposal, with success or with an error.",
                             MakeTraceSourceAccessor(&FabricPeer::proposalExecuted),
                             "ns3::iotledger::FabricPeerTraces::ProposalExecutedCallback")
+            .AddTraceSource("PrivateDataAwaited",
+                            "A block has waited a second or more for private data, or goes on "
+                            "without some.",
+                            MakeTraceSourceAccessor(&FabricPeer::privateDataAwaited),
+                            "ns3::iotledger::FabricPeerTraces::PrivateDataAwaitedCallback")
+            .AddTraceSource("PrivateDataReconciled",
+                            "Private data that committed blocks lacked has been fetched.",
+                            MakeTraceSourceAccessor(&FabricPeer::privateDataReconciled),
+                            "ns3::iotledger::FabricPeerTraces::PrivateDataReconciledCallback")
             .AddTraceSource("Endorsed",
                             "A proposal has been endorsed.",
                             MakeTraceSourceAccessor(&FabricPeer::endorsed),
@@ -358,6 +439,13 @@ FabricPeer::GetLedger(const std::string& channel) const
     return found->second->ledger;
 }
 
+const std::string*
+FabricPeer::FindPrivateKey(const std::string& channel, const std::string& hash) const
+{
+    const auto found = m_ledgers.find(channel);
+    return found == m_ledgers.end() ? nullptr : found->second->privateData.FindKey(hash);
+}
+
 uint64_t
 FabricPeer::GetMemoryBytes() const
 {
@@ -365,6 +453,7 @@ FabricPeer::GetMemoryBytes() const
     for (const auto& [name, kept] : m_ledgers)
     {
         bytes += kept->ledger.GetBlocks().GetBytes() + kept->ledger.GetState().GetBytes();
+        bytes += kept->privateData.GetBytes() + kept->transientStore.GetBytes();
     }
     return bytes;
 }

@@ -57,7 +57,7 @@ struct InstalledChaincode
  *
  * Source: Hyperledger Fabric v2.4.3 (and FabricRelease), core/endorser, core/committer,
  * core/ledger/kvledger, internal/pkg/gateway, internal/pkg/peer/blocksprovider and gossip;
- * sampleconfig/core.yaml (the defaults). Left out: private data, leader election, snapshots,
+ * sampleconfig/core.yaml (the defaults). Left out: leader election, snapshots,
  * operations and metrics.
  */
 class FabricPeer : public Application,
@@ -98,6 +98,10 @@ class FabricPeer : public Application,
     const FabricEnvironment& GetEnvironment() const;
     std::vector<std::string> GetChannels() const;
     const FabricLedger& GetLedger(const std::string& channel) const; //!< of a joined channel
+
+    /// @return the key of a private data collection that has the SHA-256 @p hash; null if no write
+    /// of it has reached this peer
+    const std::string* FindPrivateKey(const std::string& channel, const std::string& hash) const;
 
     /// @return [B] of ledgers, states, blocks that wait and connections. A ledger counts whole,
     /// whatever BlocksInMemory says.

@@ -6,6 +6,7 @@
 
 #include "gateway-endorsement.h"
 
+#include "collection-interest.h"
 #include "key-policy-interest.h"
 #include "peer-channel.h"
 #include "peer-runtime.h"
@@ -14,6 +15,7 @@
 #include "ns3/layout-sampler.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace ns3
@@ -33,6 +35,7 @@ FindEndorsementPolicies(PeerChannel& channel, const fabric::ChaincodeInterest& i
     {
         return {};
     }
+    std::set<std::string> added; // chaincodes whose own policies are among them
     for (const auto& call : interest.chaincodes())
     {
         const auto policy = channel.FindEndorsementPolicy(call.name());
@@ -40,7 +43,21 @@ FindEndorsementPolicies(PeerChannel& channel, const fabric::ChaincodeInterest& i
         {
             return {};
         }
-        if (!call.disregard_namespace_policy())
+        bool isNeeded = call.collection_names().empty();
+        for (const auto& name : call.collection_names())
+        {
+            const auto ofCollection = channel.FindEndorsementPolicy(call.name(), name);
+            if (!ofCollection)
+            {
+                return {};
+            }
+            isNeeded |= ofCollection == policy;
+            if (ofCollection != policy)
+            {
+                policies->push_back(ofCollection->ToSignaturePolicy());
+            }
+        }
+        if (isNeeded && !call.disregard_namespace_policy() && added.insert(call.name()).second)
         {
             policies->push_back(policy->ToSignaturePolicy());
         }
@@ -60,7 +77,7 @@ ListLayoutsFor(const fabric::ChaincodeInterest& interest,
     }
     const auto& calls = interest.chaincodes();
     const bool hasKeys = std::any_of(calls.begin(), calls.end(), [](const auto& call) {
-        return !call.key_policies().empty();
+        return !call.key_policies().empty() || !call.collection_names().empty();
     });
     return hasKeys ? ListSmallestLayouts(policies, draw) : ListLayouts(policies, draw);
 }
@@ -84,6 +101,11 @@ PlanEndorsement(const PeerRuntime& runtime,
                 EndorsementPlan::Groups groups)
 {
     const auto draw = [&runtime](uint32_t bound) { return runtime.Draw(bound); };
+    for (auto group = groups.begin(); group != groups.end();)
+    {
+        const bool isKept = MayEndorse(channel.collections, interest, group->first);
+        group = isKept ? std::next(group) : groups.erase(group);
+    }
     auto policies = FindEndorsementPolicies(channel, interest);
     if (LayoutSampler::IsNeeded(policies))
     {
@@ -167,6 +189,14 @@ GatewayEndorsement::Start()
     {
         m_firstChoices = own->second;
     }
+    else if (!m_unpacked.payload.transient_map().empty())
+    {
+        m_done({GrpcCode::FAILED_PRECONDITION,
+                "no endorsers found in the gateway's organization; retry specifying endorsing "
+                "organization(s) to protect transient data"},
+               {});
+        return;
+    }
     else
     {
         m_firstChoices = PlanEndorsement(m_runtime,
@@ -228,7 +258,22 @@ GatewayEndorsement::MakePlan(uint32_t first, const fabric::ProposalResponse& res
             preferred = msp;
         }
     }
-    m_plan = PlanEndorsement(m_runtime, m_channel, interest, preferred, std::move(groups));
+    auto guarded = interest;
+    const auto unread =
+        m_unpacked.payload.transient_map().empty() ? "" : ProtectTransientData(guarded);
+    m_plan = PlanEndorsement(m_runtime, m_channel, guarded, preferred, groups);
+    if (!m_plan->IsPossible() && !unread.empty() &&
+        PlanEndorsement(m_runtime, m_channel, interest, preferred, groups).IsPossible())
+    {
+        m_done(
+            {GrpcCode::FAILED_PRECONDITION,
+             "requires endorsement from organisation(s) that are not in the distribution policy "
+             "of the private data collection(s): [" +
+                 unread +
+                 "]; retry specifying trusted endorsing organizations to protect transient data"},
+            {});
+        return;
+    }
     if (!m_plan->IsPossible())
     {
         m_done({GrpcCode::FAILED_PRECONDITION,

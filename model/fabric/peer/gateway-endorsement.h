@@ -30,8 +30,9 @@ class PeerRuntime;
  * signed. Internal.
  *
  * The best peer of the gateway's own organisation endorses first. Its response names the chaincodes
- * involved and the policies of written keys, which give the plan for the other endorsers. These are
- * asked in parallel.
+ * and collections involved and the policies of written keys, which give the plan for the other
+ * endorsers. These are asked in parallel. Only members endorse a read of a collection, or a write
+ * to it if the proposal has transient data.
  *
  * Source: Hyperledger Fabric v2.4.3, internal/pkg/gateway/api.go (Endorse, planFromFirstEndorser,
  * processProposal).

@@ -99,6 +99,19 @@ GatewayService::HandleEvaluate(const SharedBytes& bytes, const Call& call)
     }
     auto groups = m_directory.FindEndorsers(channel, unpacked->chaincode);
     const auto& targets = request.target_organizations();
+    if (targets.empty() && !unpacked->payload.transient_map().empty())
+    {
+        request.add_target_organizations(m_directory.GetMsp()); // transient data stays with it
+        if (groups.count(m_directory.GetMsp()) == 0)
+        {
+            call->Fail(GrpcCode::FAILED_PRECONDITION,
+                       "no endorsers found in the gateway's organization; retry specifying target "
+                       "organization(s) to protect transient data: no peers available to evaluate "
+                       "chaincode " +
+                           unpacked->chaincode + " in channel " + channel);
+            return;
+        }
+    }
     for (auto group = groups.begin(); !targets.empty() && group != groups.end();)
     {
         const bool isTarget =

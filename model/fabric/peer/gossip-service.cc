@@ -30,6 +30,8 @@ struct GossipService::Link
     FabricEndpoint remote;
     Ptr<GrpcClient> client;
     Ptr<GrpcStream> stream; //!< null: none
+    Time broken{Seconds(-1)};       //!< when a stream last ended with an error
+    Time brokenBefore{Seconds(-1)}; //!< when the one before it did
 };
 
 GossipService::GossipService(const PeerRuntime& runtime,
@@ -143,6 +145,45 @@ GossipService::Propagate(const std::string& channel,
     GetChannel(channel).Propagate(number, block, source);
 }
 
+void
+GossipService::SetPrivateDataCallback(PrivateDataCallback callback)
+{
+    m_onPrivateData = std::move(callback);
+}
+
+std::vector<GossipService::ReachablePeer>
+GossipService::GetReachablePeers(const std::string& channel) const
+{
+    std::vector<ReachablePeer> peers;
+    for (const auto& pkiId : m_membership.GetAlive())
+    {
+        const auto* state = m_membership.FindState(channel, pkiId);
+        const auto* member = m_membership.Find(pkiId);
+        const auto link = m_links.find(member->endpoint);
+        // The first error only closes the connection; the second is that of connecting again.
+        if (state && link != m_links.end() && link->second->brokenBefore < member->heard)
+        {
+            peers.push_back({member->endpoint, member->mspId, member->identity, state->height});
+        }
+    }
+    return peers;
+}
+
+uint64_t
+GossipService::SendPrivate(const std::string& endpoint, fabric::GossipMessage message)
+{
+    auto& link = *m_links.at(endpoint);
+    if (link.client && !link.stream && !link.client->IsConnected())
+    {
+        std::exchange(link.client, nullptr)->Close(); // Fabric's gossip dials without a back-off
+    }
+    message.set_tag(fabric::GossipMessage::CHAN_ONLY);
+    message.set_nonce(m_incarnation + ++m_sequence); // about as long as Fabric's random number
+    Time cost;
+    SendTo(endpoint, EncodeMessage(Sign(message, cost)));
+    return message.nonce();
+}
+
 GossipChannel&
 GossipService::GetChannel(const std::string& name)
 {
@@ -162,7 +203,8 @@ GossipService::Accept(Ptr<GrpcStream> stream)
                             stream->Send(EncodeMessage(Sign(message, cost)));
                         },
                         std::make_shared<std::string>(),
-                        ""};
+                        "",
+                        std::make_shared<std::string>()};
     stream->SetMessageCallback(
         m_runtime.Guard([this, origin](const SharedBytes& message) { Receive(message, origin); }));
     stream->SetCloseSendCallback([stream] { stream->End({GrpcCode::OK, ""}); });
@@ -176,6 +218,12 @@ GossipService::Receive(const SharedBytes& bytes, const Origin& origin)
     if (!DecodeMessage(envelope, bytes) || !DecodeMessage(message, envelope.payload()))
     {
         return;
+    }
+    if (message.has_alive_msg() && origin.mspId && origin.mspId->empty())
+    {
+        fabric::SerializedIdentity identity; // it stands for the handshake
+        DecodeMessage(identity, message.alive_msg().identity());
+        *origin.mspId = identity.mspid();
     }
     if (message.has_data_msg())
     {
@@ -210,6 +258,12 @@ GossipService::Handle(const fabric::GossipEnvelope& envelope,
         break;
     case fabric::GossipMessage::kStateSnapshot:
         HandleSnapshot(message.state_snapshot(), origin);
+        break;
+    case fabric::GossipMessage::kAck:
+    case fabric::GossipMessage::kPrivateData:
+    case fabric::GossipMessage::kPrivateReq:
+    case fabric::GossipMessage::kPrivateRes:
+        HandlePrivateData(message, origin);
         break;
     default:
         HandlePull(message, origin);
@@ -353,6 +407,19 @@ GossipService::HandleStateRequest(const fabric::StateInfoPullRequest& request, c
     if (snapshot)
     {
         origin.reply(*snapshot);
+    }
+}
+
+void
+GossipService::HandlePrivateData(const fabric::GossipMessage& message, const Origin& origin)
+{
+    const auto channel = m_channels.find(message.channel());
+    if (channel != m_channels.end() || message.has_ack())
+    {
+        m_onPrivateData(message.has_ack() ? nullptr : channel->second.get(),
+                        message,
+                        origin.mspId ? *origin.mspId : std::string(),
+                        origin.reply);
     }
 }
 
@@ -582,7 +649,13 @@ GossipService::SendTo(const std::string& endpoint, const SharedBytes& envelope)
         link.stream->SetMessageCallback(m_runtime.Guard(
             [this, origin](const SharedBytes& message) { Receive(message, origin); }));
         link.stream->SetEndedCallback(
-            m_runtime.Guard([&link](const GrpcStatus&) { link.stream = nullptr; }));
+            m_runtime.Guard([&link, opened = Simulator::Now()](const GrpcStatus& status) {
+                link.stream = nullptr;
+                if (!status.IsOk() && Simulator::Now() > opened) // not by a back-off
+                {
+                    link.brokenBefore = std::exchange(link.broken, Simulator::Now());
+                }
+            }));
         const auto own = m_alive.find(m_pkiId);
         if (own != m_alive.end())
         {

@@ -42,7 +42,7 @@ class PeerRuntime;
  * Source: Hyperledger Fabric v2.4.3, gossip/gossip/gossip_impl.go and gossip/discovery;
  * sampleconfig/core.yaml (peer.gossip).
  * Left out: the handshake of connections (each opens with an alive message, which states the
- * identity), waiting for the digests of several peers, private data, leadership, anti-entropy.
+ * identity), waiting for the digests of several peers, leadership, anti-entropy.
  */
 class GossipService
 {
@@ -54,6 +54,24 @@ class GossipService
                                              uint64_t number,
                                              const SharedBytes& block,
                                              const std::string& source)>;
+
+    using Reply = std::function<void(const fabric::GossipMessage& message)>;
+
+    /// Called with each message about private data.
+    /// @param channel null for an acknowledgement @param mspId of the peer that sends a request
+    using PrivateDataCallback = std::function<void(PeerChannel* channel,
+                                                   const fabric::GossipMessage& message,
+                                                   const std::string& mspId,
+                                                   const Reply& reply)>;
+
+    /// A peer that private data can be exchanged with.
+    struct ReachablePeer
+    {
+        std::string endpoint;
+        std::string mspId;
+        std::string identity; //!< SerializedIdentity
+        uint64_t height;      //!< [block] as last told
+    };
 
     /// What gossip tells of another peer on a channel.
     struct ChannelPeer
@@ -98,9 +116,17 @@ class GossipService
                    const SharedBytes& block,
                    const std::string& source);
 
+    void SetPrivateDataCallback(PrivateDataCallback callback);
+
+    /// @return those of GetPeers() to which no connection has failed since their last alive
+    /// message. Fabric presumes the others dead (gossip/comm/comm_impl.go, sendToEndpoint).
+    std::vector<ReachablePeer> GetReachablePeers(const std::string& channel) const;
+
+    /// Sends a message about private data to one peer. @return its nonce, which the answer has too
+    uint64_t SendPrivate(const std::string& endpoint, fabric::GossipMessage message);
+
   private:
     struct Link;
-    using Reply = std::function<void(const fabric::GossipMessage& message)>;
 
     /// Where a message came from.
     struct Origin
@@ -108,6 +134,7 @@ class GossipService
         Reply reply;
         std::shared_ptr<std::string> pkiId; //!< of the other end; empty until it is known
         std::string endpoint;               //!< of the other end; empty: it opened the stream
+        std::shared_ptr<std::string> mspId{}; //!< of the other end; null unless it opened it
     };
 
     GossipChannel& GetChannel(const std::string& name); //!< of a channel that the peer has joined
@@ -127,6 +154,7 @@ class GossipService
     void HandleData(const fabric::GossipMessage& message, const Origin& origin);
     void HandleMembershipRequest(const fabric::MembershipRequest& request, const Origin& origin);
     void HandleStateRequest(const fabric::StateInfoPullRequest& request, const Origin& origin);
+    void HandlePrivateData(const fabric::GossipMessage& message, const Origin& origin);
     void HandlePull(const fabric::GossipMessage& message, const Origin& origin);
 
     void SendAlive();
@@ -148,6 +176,7 @@ class GossipService
     const PeerRuntime& m_runtime;
     const Channels& m_channels;
     BlockCallback m_onBlock;
+    PrivateDataCallback m_onPrivateData;
     std::string m_endpoint; //!< own
     std::string m_mspId;    //!< own
     std::string m_pkiId;    //!< own

@@ -85,6 +85,7 @@ PeerLedger::PeerLedger(const FabricLedger::Settings& settings,
 PeerChannel::PeerChannel(const PeerRuntime& runtime, PeerLedger& keptOf)
     : kept(keptOf),
       buffer(keptOf.ledger.GetHeight()),
+      collections(runtime, keptOf.ledger.GetState(), *keptOf.config),
       m_runtime(runtime),
       m_msps(keptOf.config->GetConfig().GetMsps())
 {
@@ -203,6 +204,18 @@ PeerChannel::FindEndorsementPolicy(const std::string& chaincode)
         defined = {info->version, MakeEndorsementPolicy(info->value, kept.config->GetPolicies())};
     }
     return defined.policy;
+}
+
+std::shared_ptr<const Policy>
+PeerChannel::FindEndorsementPolicy(const std::string& chaincode, const std::string& collection)
+{
+    if (collection.empty())
+    {
+        return FindEndorsementPolicy(chaincode);
+    }
+    const auto found = collections.Find(chaincode, collection);
+    const auto own = found ? collections.FindEndorsementPolicy(*found) : nullptr;
+    return own || !found ? own : FindEndorsementPolicy(chaincode);
 }
 
 std::string

@@ -7,6 +7,7 @@
 #ifndef PEER_CHANNEL_H
 #define PEER_CHANNEL_H
 
+#include "collection-store.h"
 #include "transaction-check.h"
 
 #include "ns3/chaincode-container.h"
@@ -17,8 +18,10 @@
 #include "ns3/fabric-policy.h"
 #include "ns3/msp-manager.h"
 #include "ns3/payload-buffer.h"
+#include "ns3/private-data-store.h"
 #include "ns3/simulation-lock.h"
 #include "ns3/state-version.h"
+#include "ns3/transient-store.h"
 
 #include <functional>
 #include <map>
@@ -37,8 +40,8 @@ class PeerRuntime;
 struct FabricEndpoint;
 
 /**
- * @brief What a peer keeps of a channel when it crashes: the ledger, the latest configuration, and
- * the installed chaincodes. Internal.
+ * @brief What a peer keeps of a channel when it crashes: the ledger, its private data, the latest
+ * configuration, and the installed chaincodes. Internal.
  */
 struct PeerLedger
 {
@@ -49,6 +52,8 @@ struct PeerLedger
     ChaincodeContainer chaincodes;
     std::unique_ptr<ConfigValidator> config;
     std::vector<std::string> names; //!< of the chaincodes, for gossip
+    PrivateDataStore privateData;
+    TransientStore transientStore;
 };
 
 /**
@@ -88,6 +93,11 @@ class PeerChannel : public DeliverChain
     /// has none (core/chaincode/lifecycle/deployedcc_infoprovider.go).
     std::shared_ptr<const Policy> FindEndorsementPolicy(const std::string& chaincode);
 
+    /// @return the policy for writes to @p collection, which is the chaincode's unless it has its
+    /// own; null if there is no such collection @param collection empty: the public state
+    std::shared_ptr<const Policy> FindEndorsementPolicy(const std::string& chaincode,
+                                                        const std::string& collection);
+
     /// Checks the channel, the hash of the data and the signatures of a block that was received
     /// (internal/pkg/peer/blocksprovider, gossip/api VerifyBlock: policy BlockValidation).
     /// @return an error, or empty; the time it took is added to @p cost
@@ -114,6 +124,7 @@ class PeerChannel : public DeliverChain
     SimulationLock lock;
     CommitNotifier notifier;
     PayloadBuffer buffer;
+    CollectionStore collections;
 
     /// What DeliverFiltered sent last, and the number of that block: it is the same for all who
     /// listen.

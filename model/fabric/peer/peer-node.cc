@@ -45,7 +45,6 @@ PeerNode::PeerNode(std::unique_ptr<PeerRuntime> runtime,
                    uint64_t incarnation)
     : m_runtime(std::move(runtime)),
       m_orderers(orderers),
-      m_endorser(*m_runtime, m_channels),
       m_gossip(MakeGossip(*m_runtime,
                           m_channels,
                           peers,
@@ -56,6 +55,9 @@ PeerNode::PeerNode(std::unique_ptr<PeerRuntime> runtime,
                                  const std::string& source) {
                               m_inflows.at(channel).intake->AddFromGossip(number, block, source);
                           })),
+      m_distributor(*m_runtime, m_gossip.get()),
+      m_puller(*m_runtime, m_gossip.get()),
+      m_endorser(*m_runtime, m_channels, m_distributor),
       m_discovery(m_gossip ? std::make_unique<DiscoveryService>(*m_runtime, m_channels, *m_gossip)
                            : nullptr),
       m_directory(*m_runtime, m_channels, m_endorser, m_gossip.get(), peers, orderers),
@@ -91,7 +93,7 @@ void
 PeerNode::AddInflow(const std::string& name, PeerChannel& channel)
 {
     auto& inflow = m_inflows[name];
-    inflow.committer = std::make_unique<BlockCommitter>(*m_runtime, channel);
+    inflow.committer = std::make_unique<BlockCommitter>(*m_runtime, channel, m_puller);
     inflow.intake = std::make_unique<BlockIntake>(
         *m_runtime,
         channel,
@@ -119,20 +121,25 @@ PeerNode::Start()
         m_runtime->Guard([this](const SharedBytes& request, std::shared_ptr<ServedCall> call) {
             HandleProposal(request, call);
         }));
-    for (const bool isFiltered : {false, true})
+    using Content = BlockEventStream::Content;
+    for (const auto& method : {std::pair("Deliver", Content::BLOCKS),
+                               std::pair("DeliverFiltered", Content::FILTERED),
+                               std::pair("DeliverWithPrivateData", Content::WITH_PRIVATE_DATA)})
     {
-        m_server->Handle(isFiltered ? "/protos.Deliver/DeliverFiltered" : "/protos.Deliver/Deliver",
-                         m_runtime->Guard([this, isFiltered](Ptr<GrpcStream> stream) {
+        m_server->Handle(std::string("/protos.Deliver/") + method.first,
+                         m_runtime->Guard([this, content = method.second](Ptr<GrpcStream> stream) {
                              BlockEventStream::Serve(*m_runtime,
                                                      m_channels,
                                                      m_deliverLimit,
                                                      std::move(stream),
-                                                     isFiltered);
+                                                     content);
                          }));
     }
     m_gateway.Start(*PeekPointer(m_server));
     if (m_gossip)
     {
+        m_gossip->SetPrivateDataCallback(
+            [this](const auto&... arguments) { HandlePrivateData(arguments...); });
         m_gossip->Start(*PeekPointer(m_server));
         m_discovery->Start(*PeekPointer(m_server));
     }
@@ -185,6 +192,28 @@ PeerNode::HandleProposal(const SharedBytes& request, const std::shared_ptr<Serve
                                }
                            });
     });
+}
+
+void
+PeerNode::HandlePrivateData(PeerChannel* channel,
+                            const fabric::GossipMessage& message,
+                            const std::string& mspId,
+                            const GossipService::Reply& reply)
+{
+    switch (message.content_case())
+    {
+    case fabric::GossipMessage::kPrivateData:
+        m_distributor.HandlePush(*channel, message, reply);
+        break;
+    case fabric::GossipMessage::kAck:
+        m_distributor.HandleAcknowledgement(message);
+        break;
+    case fabric::GossipMessage::kPrivateReq:
+        m_puller.HandleRequest(*channel, message, mspId, reply);
+        break;
+    default:
+        m_puller.HandleResponse(message);
+    }
 }
 
 uint64_t

@@ -18,6 +18,8 @@
 #include "peer-channel.h"
 #include "peer-directory.h"
 #include "peer-runtime.h"
+#include "private-data-distributor.h"
+#include "private-data-puller.h"
 
 #include "ns3/grpc-server.h"
 
@@ -67,12 +69,18 @@ class PeerNode
 
     void AddInflow(const std::string& name, PeerChannel& channel);
     void HandleProposal(const SharedBytes& request, const std::shared_ptr<ServedCall>& call);
+    void HandlePrivateData(PeerChannel* channel,
+                           const fabric::GossipMessage& message,
+                           const std::string& mspId,
+                           const GossipService::Reply& reply);
 
     std::unique_ptr<PeerRuntime> m_runtime;
     std::vector<FabricEndpoint> m_orderers;
     Endorser::Channels m_channels;
-    Endorser m_endorser;
     std::unique_ptr<GossipService> m_gossip;       //!< null: switched off
+    PrivateDataDistributor m_distributor;
+    PrivateDataPuller m_puller;
+    Endorser m_endorser;
     std::unique_ptr<DiscoveryService> m_discovery; //!< null without gossip, which it tells of
     PeerDirectory m_directory;
     GatewayService m_gateway;

@@ -37,7 +37,43 @@ struct Namespaces
     bool isRepeated{false}; //!< whether one occurs twice
     bool hasPoliciesOrCollections{false};
     std::set<std::string> written;
+    std::vector<CheckedTransaction::Collection> collections; //!< that are written
 };
+
+/// Adds the collections of one namespace. @return whether they can be decoded
+bool
+ReadHashedWrites(const fabric::NsReadWriteSet& set, Namespaces& namespaces)
+{
+    for (const auto& entry : set.collection_hashed_rwset())
+    {
+        fabric::HashedRWSet hashed;
+        if (!DecodeMessage(hashed, entry.hashed_rwset()))
+        {
+            return false;
+        }
+        CheckedTransaction::Collection collection{set.namespace_(),
+                                                  entry.collection_name(),
+                                                  entry.pvt_rwset_hash()};
+        for (const auto& write : hashed.hashed_writes())
+        {
+            collection.keyHashes.push_back(write.key_hash());
+            if (write.is_purge())
+            {
+                collection.purgedHashes.push_back(write.key_hash());
+            }
+        }
+        for (const auto& write : hashed.metadata_writes())
+        {
+            collection.keyHashes.push_back(write.key_hash());
+        }
+        if (!collection.keyHashes.empty())
+        {
+            namespaces.written.insert(set.namespace_());
+            namespaces.collections.push_back(std::move(collection));
+        }
+    }
+    return true;
+}
 
 /// @return none if @p results cannot be decoded
 std::optional<Namespaces>
@@ -53,7 +89,7 @@ ReadNamespaces(const std::string& results)
     for (const auto& set : sets.ns_rwset())
     {
         fabric::KVRWSet kv;
-        if (!DecodeMessage(kv, set.rwset()))
+        if (!DecodeMessage(kv, set.rwset()) || !ReadHashedWrites(set, namespaces))
         {
             return std::nullopt;
         }
@@ -115,6 +151,7 @@ CheckAction(const fabric::ChaincodeEndorsedAction& endorsed,
     {
         return fabric::ILLEGAL_WRITESET;
     }
+    checked.collections = std::move(namespaces->collections);
     checked.event = Share(action->events());
     checked.hasPoliciesOrCollections = namespaces->hasPoliciesOrCollections;
     namespaces->written.insert(checked.chaincode);

@@ -39,6 +39,16 @@ namespace iotledger
  */
 struct CheckedTransaction
 {
+    /// What it writes to one private data collection.
+    struct Collection
+    {
+        std::string chaincode;
+        std::string name;
+        std::string hash;                        //!< of the private write set
+        std::vector<std::string> keyHashes{};    //!< of all keys that it writes
+        std::vector<std::string> purgedHashes{}; //!< of those that it purges
+    };
+
     uint8_t code{fabric::VALID};      //!< TxValidationCode of the checks before the signature
     uint8_t laterCode{fabric::VALID}; //!< TxValidationCode of the checks after it
     bool isConfig{false};             //!< a configuration, not an endorser transaction
@@ -52,6 +62,7 @@ struct CheckedTransaction
     SharedBytes config;                  //!< ConfigEnvelope of a configuration
     /// Whether it writes the endorsement policy of a key, or uses a private data collection.
     bool hasPoliciesOrCollections{false};
+    std::vector<Collection> collections;
 };
 
 /// @return what is kept for the other peers, which get the same block.

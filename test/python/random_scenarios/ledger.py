@@ -62,6 +62,8 @@ class LedgerDraw(Draw):
             base["fabric.chaincodeProcess"] = source.choice(("per-peer", "per-organization", "shared"))
             base["workload.operations"] = {
                 name: {"function": name, "arguments": ["key${number}"]} for name in self.known}
+        elif "workload.operations" not in base and self.chance(0.2):
+            base.update(self._private_data())
         last = base["workload.rounds"][-1]
         is_plain = base["fabric.chaincode"] == chaincode and last.get("operation") == "DeleteAsset"
         if is_plain and self.workers <= MOST_PROCESSES and shutil.which("node"):
@@ -163,6 +165,22 @@ class LedgerDraw(Draw):
                                            "pathTemplate": "sent-<C>-<R>",
                                            "outputFormat": source.choice(("TEXT", "BIN_BE"))}}
         return {"type": kind, "opts": options[kind]}
+
+    def _private_data(self) -> dict[str, Any]:
+        """Settings that replace the chaincode and the rounds by calls to a private data collection."""
+        source = self.source
+        members = ", ".join(self.some([f"'{organization['name']}MSP.member'" for organization in self.organizations]))
+        required = source.choice((0, 0, 1))
+        collection = {"name": "c", "policy": f"OR({members})", "requiredPeerCount": required,
+                      "maxPeerCount": required + source.choice((0, 1, 3)), "blockToLive": source.choice((0, 0, 2, 20)),
+                      "memberOnlyRead": self.chance(0.5), "memberOnlyWrite": self.chance(0.5)}
+        if self.chance(0.7):
+            collection["endorsementPolicy"] = {"signaturePolicy": f"OR({members})"}
+        self.known = ("PutPrivate", "GetPutPrivate", "GetPrivate", "DelPrivate", "PurgePrivate")
+        operation = {"arguments": ["c", "k${random:5}"], "transient": {"v": "${bytes:100}"}}
+        return {"fabric.chaincode": "key-value", "fabric.collections": [collection],
+                "workload.operations": {name: {"function": name, **operation} for name in self.known},
+                "workload.rounds": [self._round(name) for name in ("PutPrivate", source.choice(self.known[1:]))]}
 
     def _policy(self) -> str:
         """A signature policy over the organisations."""
