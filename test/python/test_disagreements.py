@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """disagreements.csv names what endorsers disagreed on, and tells a faulty chaincode from peers that lag."""
 
+import hashlib
 import itertools
 import runpy
 import textwrap
@@ -126,6 +127,32 @@ def test_direct_client_compares_only_read_write_sets_so_another_response_fails_a
 
 def test_each_attempt_has_its_row():
     assert list(run(calling(["value"], conflictRetries=2)).disagreements["attempt"]) == [1, 2, 3]
+
+
+class Secret:
+    def hide(self, state, key):
+        state.collection("c")[key] = tick(state)
+
+    def derive(self, state, key):
+        state.collection("c")[key + "!"] = tick(state)
+
+
+async def hider(node):
+    for function in ("hide", "derive"):
+        await node.submit(function, "pin")
+
+
+def test_private_write_is_named_by_its_hashes_and_by_the_argument_that_is_its_key():
+    def spelled(text):
+        return "SHA-256 " + hashlib.sha256(text.encode()).hexdigest()
+
+    collection = {"name": "c", "policy": "OR('Org1MSP.member', 'Org2MSP.member')", "requiredPeerCount": 0,
+                  "maxPeerCount": 1}
+    rows = run({"network": {"fidelity": "message"}, "devices": {"d": {"program": hider}}, "fabric": {
+        "organizations": 2, "orderers": 1, "chaincode": Secret, "collections": [collection]}}).disagreements
+
+    assert rows[["difference", "collection", "key", "value", "other_value"]].values.tolist() == [
+        ["private-hash", "c", key, spelled("0"), spelled("1")] for key in ("pin", spelled("pin!"))]
 
 
 class Sound:
