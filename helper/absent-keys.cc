@@ -32,7 +32,7 @@ ExplainAbsentKey(const std::string& section, const std::string& word)
          "only Raft is simulated"},
         {{"", "fabric"},
          {"statedatabase", "statedb", "database", "couchdb"},
-         "only LevelDB is simulated"},
+         "did you mean 'fabric.stateDatabase'?"},
         {{"", "fabric"},
          {"privatedata", "pvtdata", "collections", "collectionsconfig"},
          "did you mean 'fabric.collections' or 'fabric.gossip.pvtData'?"},

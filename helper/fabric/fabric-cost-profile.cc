@@ -7,6 +7,7 @@
 #include "fabric-cost-profile.h"
 
 #include "ns3/chaincode-costs.h"
+#include "ns3/couch-db.h"
 #include "ns3/disk.h"
 #include "ns3/fabric-client-costs.h"
 #include "ns3/fabric-orderer-costs.h"
@@ -78,6 +79,7 @@ FabricCostProfile::FabricCostProfile(const ProfileFile& file)
                                     "process",
                                     "peer",
                                     "chaincode",
+                                    "couchdb",
                                     "orderer",
                                     "client"});
     m_name = root.Get("name").GetText();
@@ -87,6 +89,7 @@ FabricCostProfile::FabricCostProfile(const ProfileFile& file)
                                         std::pair{"disk", Disk::GetTypeId()},
                                         std::pair{"peer", FabricPeerCosts::GetTypeId()},
                                         std::pair{"chaincode", ChaincodeCosts::GetTypeId()},
+                                        std::pair{"couchdb", CouchDbCosts::GetTypeId()},
                                         std::pair{"orderer", FabricOrdererCosts::GetTypeId()},
                                         std::pair{"client", FabricClientCosts::GetTypeId()}})
     {
@@ -100,9 +103,9 @@ FabricCostProfile::FabricCostProfile(const ProfileFile& file)
         const bool isByRole = value.value.kind == ScenarioValue::Kind::MAP;
         if (isByRole)
         {
-            value.CheckKeys({"orderer", "peer", "chaincode", "client"});
+            value.CheckKeys({"orderer", "peer", "chaincode", "couchdb", "client"});
         }
-        for (const std::string role : {"orderer", "peer", "chaincode", "client"})
+        for (const std::string role : {"orderer", "peer", "chaincode", "couchdb", "client"})
         {
             if (const auto own = isByRole ? value.Find(role) : std::make_optional(value))
             {

@@ -35,10 +35,11 @@ struct ProfileValue;
  *     name, description, library    texts
  *     host, disk                    attributes of Host and Disk
  *     process                       attributes of Process; a value, or one for each role of
- *                                   orderer, peer, chaincode and client
+ *                                   orderer, peer, chaincode, couchdb and client
  *       Variation                   sigma: the factor of a task's duration is log-normal, of mean 1
  *       CollectionInterval          [shortest, longest] core-time from one collection to the next
  *     peer, chaincode               attributes of FabricPeerCosts and ChaincodeCosts
+ *     couchdb                       attributes of CouchDbCosts
  *     orderer, client               attributes of FabricOrdererCosts and FabricClientCosts
  *
  * What is not written keeps the attribute's default.
@@ -55,7 +56,7 @@ class FabricCostProfile
     const std::string& GetDigest() const;      //!< @return hexadecimal SHA-256 of the file
 
     /// Sets the attributes of @p object that a section has.
-    /// @param section host, disk, peer, chaincode, orderer, client, or process.ROLE
+    /// @param section host, disk, peer, chaincode, couchdb, orderer, client, or process.ROLE
     void Configure(const std::string& section, ObjectBase& object) const;
 
   private:

@@ -141,6 +141,22 @@ DescribeFabric()
             "consensus yet."),
         Own("fabric.EtcdRaft.SnapshotIntervalSize", Form::SIZE, "16MB",
             "Total size of blocks after which an orderer takes the next Raft snapshot."),
+        Own("fabric.stateDatabase", Form::CHOICE, "LevelDB",
+            "Database for the world state of each peer. CouchDB runs as a process on the peer's "
+            "host, and supports rich queries. goleveldb is the name of LevelDB in core.yaml.")
+            .WithChoices({"LevelDB", "CouchDB", "goleveldb"}),
+        Structure("fabric.indexes", Shape::OWN, "a list of indexes, or none",
+            "The chaincode's CouchDB indexes, or none. Each entry is a field, a list of fields, or "
+            "a definition such as { fields: [type, owner], ddoc: d, name: n, collection: c }. "
+            "Default: the files in META-INF/statedb/couchdb of the chaincode's folder.").Optional(),
+        Structure("fabric.chaincodes.*.indexes", Shape::OWN, "a list of indexes, or none",
+            "This chaincode's CouchDB indexes, as in fabric.indexes.").Optional(),
+        Attribute("fabric.couchDBConfig.cacheSize", "CouchDb", "CacheSize")
+            .OnlyWith({{"fabric.stateDatabase", "CouchDB"}}),
+        Attribute("fabric.couchDBConfig.internalQueryLimit", "CouchDb", "InternalQueryLimit")
+            .OnlyWith({{"fabric.stateDatabase", "CouchDB"}}),
+        Attribute("fabric.couchDBConfig.maxBatchUpdateSize", "CouchDb", "MaxBatchUpdateSize")
+            .OnlyWith({{"fabric.stateDatabase", "CouchDB"}}),
         Attribute("fabric.validatorPoolSize", "FabricPeer", "ValidatorPoolSize"),
         Attribute("fabric.limits.endorserService", "FabricPeer", "EndorserConcurrency"),
         Attribute("fabric.limits.deliverService", "FabricPeer", "DeliverConcurrency"),
@@ -325,7 +341,8 @@ DescribeFabric()
     section.tables = {TransactionRow::Describe(),
                       BlockRow::Describe(),
                       ConflictRow::Describe(),
-                      DisagreementRow::Describe()};
+                      DisagreementRow::Describe(),
+                      QueryRow::Describe()};
     section.brings = {"workload"};
     section.checkParts = [](const ScenarioValue& scenario, const ScenarioParts& parts) {
         if (!NeedsPlatformChaincode(parts) && !scenario.Find("workload") && !parts.Has("devices") &&
@@ -407,6 +424,34 @@ BlockRow::Describe()
             "When the first orderer knew that consensus was reached."),
         Column("first_commit_s", &Row::firstCommit, "s", "When the first peer had committed it."),
         Column("last_commit_s", &Row::lastCommit, "s", "When the last peer had committed it."),
+    });
+    // clang-format on
+    return table;
+}
+
+const ResultTable&
+QueryRow::Describe()
+{
+    using Row = QueryRow;
+    // clang-format off
+    static const auto table = DescribeTable("queries", ResultTable::Join::APPEND,
+        "One row per rich query that a peer's CouchDB answered. A query with more results than "
+        "fabric.couchDBConfig.internalQueryLimit has a row for each batch.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("time_s", &Row::time, "s", "When the peer had the results."),
+        Column("peer", &Row::peer, "", "The peer that executed the chaincode."),
+        Column("channel", &Row::channel, "", "Channel of the transaction."),
+        Column("chaincode", &Row::chaincode, "", "The chaincode that sent the query."),
+        Column("collection", &Row::collection, "",
+            "The private data collection. Empty for the public state."),
+        Column("function", &Row::function, "", "The function that the client called."),
+        Column("query", &Row::query, "", "The selector and the sort, with ? for each value."),
+        Column("index", &Row::index, "",
+            "Name of the index that CouchDB used. Empty if it used none."),
+        Column("examined", &Row::examined, "", "Number of documents that CouchDB examined."),
+        Column("returned", &Row::returned, "", "Number of documents that it returned."),
+        Column("duration_s", &Row::duration, "s",
+            "Time that the peer waited for the results, including any update of the index."),
     });
     // clang-format on
     return table;

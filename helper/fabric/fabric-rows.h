@@ -58,6 +58,25 @@ struct BlockRow
     TimeCell lastCommit;
 };
 
+/// A row of queries.csv. @ingroup iot-ledger
+struct QueryRow
+{
+    static const ResultTable& Describe(); //!< in fabric-keys.cc
+
+    uint64_t run{0};
+    TimeCell time;
+    std::string_view peer;
+    std::string_view channel;
+    std::string_view chaincode;
+    std::string_view collection;
+    std::string function;
+    std::string query;
+    std::string_view index;
+    uint64_t examined{0};
+    uint64_t returned{0};
+    TimeCell duration;
+};
+
 /// A row of conflicts.csv. @ingroup iot-ledger
 struct ConflictRow
 {

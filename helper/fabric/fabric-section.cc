@@ -10,6 +10,7 @@
 #include "ns3/chaincode-part.h"
 #include "ns3/collection-keys.h"
 #include "ns3/configtx-keys.h"
+#include "ns3/couch-indexes.h"
 #include "ns3/fabric-checks.h"
 #include "ns3/fabric-keys.h"
 #include "ns3/fabric-release.h"
@@ -292,6 +293,7 @@ class FabricSection : public Section
         {
             ConnectAsCaliper(point, ledger);
         }
+        ReadStateDatabase(point);
         TakeFaults(point, ledger);
         point.AddWarnings(ledger.workload.warnings);
         point.AddNodes(ledger.GetNodeNames(point.GetCount("fabric.orderers"),

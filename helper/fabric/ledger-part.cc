@@ -9,6 +9,7 @@
 #include "ns3/block-export.h"
 #include "ns3/chaincode-costs.h"
 #include "ns3/chaincode-part.h"
+#include "ns3/couch-db-servers.h"
 #include "ns3/fabric-client-costs.h"
 #include "ns3/fabric-orderer-costs.h"
 #include "ns3/fabric-peer-costs.h"
@@ -105,6 +106,11 @@ LedgerPart::Install(int64_t stream)
     stream += m_fabric.Install(m_network.topology, m_network.transport, stream);
     stream += InstallWorkload(stream);
     stream += InstallModules(stream);
+    if (m_network.scenario.GetText("fabric.stateDatabase") == "CouchDB")
+    {
+        m_couchDb = std::make_shared<CouchDbServers>(m_network);
+        stream += m_couchDb->Install(m_fabric, m_costs ? &*m_costs : nullptr, stream);
+    }
     InstallFaults(stream);
     m_recorder.Watch(m_fabric);
     for (const auto& participant : m_fabric.GetParticipants())
@@ -169,6 +175,10 @@ void
 LedgerPart::Write(const std::string& folder) const
 {
     m_recorder.GetTransactions().Write(folder + "/transactions.csv");
+    if (m_couchDb)
+    {
+        m_couchDb->Write(folder);
+    }
     m_recorder.MakeBlocks().Write(folder + "/blocks.csv");
     m_recorder.GetConflicts().Write(folder + "/conflicts.csv");
     m_recorder.GetDisagreements().MakeTable().Write(folder + "/disagreements.csv");

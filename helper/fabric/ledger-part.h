@@ -28,6 +28,7 @@ namespace ns3
 namespace iotledger
 {
 
+class CouchDbServers;
 class ModuleWorkers;
 
 /**
@@ -75,6 +76,7 @@ class LedgerPart : public SimulationPart
     FabricNetwork::Settings m_settings;
     std::optional<FabricCostProfile> m_costs; //!< none: the attributes' defaults
     FabricNetwork m_fabric;
+    std::shared_ptr<CouchDbServers> m_couchDb; //!< null with LevelDB
     Ptr<WorkloadRun> m_workload;
     Ptr<LedgerCourse> m_course;
     LedgerRecorder m_recorder;

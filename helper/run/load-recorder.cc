@@ -39,6 +39,18 @@ LoadRecorder::Watch(const std::string& kind,
 }
 
 void
+LoadRecorder::WatchBusyTime(const std::string& kind,
+                            const std::string& node,
+                            const std::string& role,
+                            std::function<Time()> getBusy)
+{
+    Add(kind, role, m_names.emplace_back(node), m_programs.size(), [this](std::size_t number) {
+        return ResourceLoad{m_programs[number](), Time()};
+    });
+    m_programs.push_back(std::move(getBusy));
+}
+
+void
 LoadRecorder::Start(const ResourceRecorder& resources, NetworkTopology& topology, Time interval)
 {
     m_interval = interval;

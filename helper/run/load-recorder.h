@@ -46,6 +46,12 @@ class LoadRecorder
                const std::string& role,
                std::function<Time()> getWait);
 
+    /// Watches a program that is busy for a part of the time. @param getBusy returns that time
+    void WatchBusyTime(const std::string& kind,
+                       const std::string& node,
+                       const std::string& role,
+                       std::function<Time()> getBusy);
+
     /// Watches the machines and links of all that @p resources watches, and the links between
     /// switches. Both must outlive the sampling.
     void Start(const ResourceRecorder& resources, NetworkTopology& topology, Time interval);
@@ -86,6 +92,7 @@ class LoadRecorder
     std::vector<const ResourceRecorder::Source*> m_sources;
     std::deque<std::string> m_names; //!< that no source has
     std::vector<std::function<Time()>> m_queues;
+    std::vector<std::function<Time()>> m_programs;
 
     /// Of the strands of a node.
     struct Threads

@@ -131,7 +131,8 @@ LoadRow::Describe()
             "thread on a multicore host), disk, sending or receiving (the directions of a node's "
             "link), trunk (one direction of a link between switches), inbox (packets that a "
             "broker has not read yet) or outbox (QoS 1 and 2 messages queued at a broker because "
-            "a connected client's in-flight window is full)."),
+            "a connected client's in-flight window is full). With CouchDB also couchdb (its share "
+            "of a host's cores) and commit (a peer validates and commits one block at a time)."),
         Column("role", &Row::role, "", "Role of the nodes."),
         Column("node", &Row::node, "",
             "The busiest node during the sample. Empty if none was busy."),

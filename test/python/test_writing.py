@@ -205,7 +205,7 @@ def test_the_nodes_and_links_are_those_of_a_run():
 
 @pytest.mark.parametrize("scenario, setting, hint", [
     ("fabric-quickstart", "fabric.consensus=bft", "(only Raft is simulated)"),
-    ("fabric-quickstart", "fabric.stateDatabase=CouchDB", "(only LevelDB is simulated)"),
+    ("fabric-quickstart", "fabric.database=CouchDB", "(did you mean 'fabric.stateDatabase'?)"),
     ("fabric-quickstart", "fabric.organisations=2", "(did you mean 'organizations'?)"),
     ("fabric-quickstart", "fabric.batch_timeout=1s", "(did you mean 'BatchTimeout'?)"),
     ("fabric-quickstart", "fabric.clients=2", "(did you mean 'workload.clients'?)"),

@@ -21,10 +21,10 @@ ATTACKS = (  # those that are attacks
 
 TEXTS = (  # columns that are text in every table that has them
     "Name", "application", "cause", "chaincode", "changed_in", "channel", "client", "collection", "detail",
-    "difference", "end", "event", "exchange", "from", "function", "group", "host", "key", "kind", "message",
+    "difference", "end", "event", "exchange", "from", "function", "group", "host", "index", "key", "kind", "message",
     "namespace", "node", "operation", "other_peer", "other_value", "outcome", "peer", "protocol", "provider",
-    "publisher", "queue", "range_end", "reason", "receiver", "role", "round", "server", "service", "source", "stream",
-    "subscriber", "target", "to", "topic", "transaction", "value", "viewer",
+    "publisher", "query", "queue", "range_end", "reason", "receiver", "role", "round", "server", "service", "source",
+    "stream", "subscriber", "target", "to", "topic", "transaction", "value", "viewer",
 )
 
 PROFILE_KEYS = (  # keys that name a profile
@@ -441,7 +441,9 @@ TABLES: dict[str, dict[str, Any]] = {
                 "The resource: cpu (all cores of a host, averaged), thread (a program's busiest thread on a "
                 "multicore host), disk, sending or receiving (the directions of a node's link), trunk (one "
                 "direction of a link between switches), inbox (packets that a broker has not read yet) or outbox "
-                "(QoS 1 and 2 messages queued at a broker because a connected client's in-flight window is full)."),
+                "(QoS 1 and 2 messages queued at a broker because a connected client's in-flight window is full)."
+                " With CouchDB also couchdb (its share of a host's cores) and commit (a peer validates and "
+                "commits one block at a time)."),
             "role": ("text", "", "Role of the nodes."),
             "node": ("text", "", "The busiest node during the sample. Empty if none was busy."),
             "busy": ("real", "", "Utilization of that node's resource, from 0 to 1."),
@@ -534,6 +536,28 @@ TABLES: dict[str, dict[str, Any]] = {
                 "Time until the broker's acknowledgement or, with QoS 0, until the connection accepted the "
                 "message. Empty unless the outcome is ok."),
             "outcome": ("text", "", "ok, refused, lost or unfinished (still in flight at the end of the run)."),
+        },
+    },
+    "queries": {
+        "row": (
+            "One row per rich query that a peer's CouchDB answered. A query with more results than "
+            "fabric.couchDBConfig.internalQueryLimit has a row for each batch."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "time_s": ("real", "s", "When the peer had the results."),
+            "peer": ("text", "", "The peer that executed the chaincode."),
+            "channel": ("text", "", "Channel of the transaction."),
+            "chaincode": ("text", "", "The chaincode that sent the query."),
+            "collection": ("text", "", "The private data collection. Empty for the public state."),
+            "function": ("text", "", "The function that the client called."),
+            "query": ("text", "", "The selector and the sort, with ? for each value."),
+            "index": ("text", "", "Name of the index that CouchDB used. Empty if it used none."),
+            "examined": ("integer", "", "Number of documents that CouchDB examined."),
+            "returned": ("integer", "", "Number of documents that it returned."),
+            "duration_s": (
+                "real", "s",
+                "Time that the peer waited for the results, including any update of the index."),
         },
     },
     "requests": {

@@ -38,7 +38,7 @@ def add_parser(commands: Commands) -> None:
 
 def execute(options: argparse.Namespace) -> int:
     """Executes the command. @return the exit code"""
-    from ..reproduce import fabric, fidelity, key_level, mqtt, private_data, storm, tcp, validation
+    from ..reproduce import couchdb, fabric, fidelity, key_level, mqtt, private_data, storm, tcp, validation
 
     if options.runs is not None and options.what != "validation":
         raise BadInput("reproduce: --runs applies only to 'validation'")
@@ -64,6 +64,8 @@ def execute(options: argparse.Namespace) -> int:
             code = _reproduce(out, lambda: key_level.run(out / "key-level"))
         if code == DONE and options.runs is None:
             code = _reproduce(out, lambda: private_data.run(out / "private-data"))
+        if code == DONE and options.runs is None:
+            code = _reproduce(out / "couchdb", lambda: couchdb.run(out / "couchdb", options.jobs))
     if code == DONE and has_tcp:
         out = options.out / "tcp"
         code = _reproduce(out, lambda: tcp.run(out, options.jobs))

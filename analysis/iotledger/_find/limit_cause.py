@@ -24,6 +24,7 @@ REMEDIES = {
     "receiving": "twice the link rate of {node}",
     "trunk": "twice network.trunk.rate",
     "outbox": "twice mqtt.maxInflightMessages",
+    "commit": "twice the core speed of the peer hosts",
 }
 KEYS = {"core": r"hosts\..*\.speed", "link": r"network\..*\.rate", "disk": r"hosts\..*Bandwidth"}  # that these change
 QUEUE, DROPPED = "mqtt.maxQueuedMessages", "dropped by the broker"

@@ -64,6 +64,7 @@ class Result:
     conflicts = _described("conflicts")
     disagreements = _described("disagreements")
     blocks = _described("blocks")
+    queries = _described("queries")
     caliper = _described("caliper")
     events = _described("events")
     resources = _described("resources")

@@ -111,7 +111,7 @@ With one there is a value for each node and run, over the samples that overlap t
 call to last outcome):
 
 - cpu [1], mean utilisation of the node's host, with whatever else runs there;
-- cpu_time [s], core-time of the nodes' own processes (role chaincode has this alone);
+- cpu_time [s], core-time of the nodes' own processes (the roles chaincode and couchdb have this alone);
 - memory [B], mean of what the samples found in use;
 - received, sent, written and read [B], network and disk in total. A disk is its machine's.
 

@@ -4,7 +4,7 @@
 """What each result table means and shows: a `Subject` for each, and the one list of them."""
 
 from . import (balance, blocks, conflicts, deliveries, devices, disagreements, events, failures, guests, handshakes,
-               load, operations, publishes, requests, resources, rounds, streams, telemetry, transactions)
+               load, operations, publishes, queries, requests, resources, rounds, streams, telemetry, transactions)
 
 SUBJECTS = (  # in the order of the report and of the terminal
     operations.Operations(),
@@ -19,6 +19,7 @@ SUBJECTS = (  # in the order of the report and of the terminal
     conflicts.Conflicts(),
     disagreements.Disagreements(),
     blocks.Blocks(),
+    queries.Queries(),
     guests.Guests(),
     events.Events(),
     balance.Balance(),

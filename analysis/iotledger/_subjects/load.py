@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 # What the kinds of load.csv are called, and to which family they belong.
 NAMES = {"cpu": "the CPU of {}", "thread": "a thread of {}", "disk": "the disk of {}", "sending": "the link from {}",
          "receiving": "the link to {}", "trunk": "the link from {}", "inbox": "the inbox of {}",
-         "outbox": "the outbox of {}"}
+         "outbox": "the outbox of {}", "commit": "the commit of blocks to CouchDB at {}"}
 FAMILIES = {"core": ("cpu", "thread"), "link": ("sending", "receiving", "trunk"), "disk": ("disk",)}
 FULL = 0.9  # of the time busy; a wait grows as 1 / (1 - busy), so it is ten times the work there
 MOST_LINES = 5  # in the terminal
@@ -83,12 +83,14 @@ class Use(NamedTuple):
     queue: str  # the node with the longest wait
     wait: float  # [s]
     is_spread: bool = False  # whether many nodes took turns at being the busiest, so that none was as busy as `busy`
+    couchdb: float = 0.0  # the share of a CPU's busy time that CouchDB takes
 
     @property
     def name(self) -> str:
         """`the CPU of peer1.org1`."""
         return NAMES[self.kind].format(f"the busiest {self.role} node of each sample" if self.is_spread else
-                                       self.node or self.queue)
+                                       self.node or self.queue) + (
+            f" ({percent(self.couchdb)} of its load is CouchDB)" if self.couchdb else "")
 
 
 def uses(rows: pd.DataFrame, spans: pd.DataFrame) -> dict[int, list[Use]]:
@@ -104,10 +106,25 @@ def uses(rows: pd.DataFrame, spans: pd.DataFrame) -> dict[int, list[Use]]:
             longest = max(both, key=lambda own: own.wait)
             found[point][use.kind, use.role] = max(both, key=lambda own: (own.busy, own.wait))._replace(
                 peak=max(own.peak for own in both), queue=longest.queue, wait=longest.wait)
+    for own in found.values():
+        _add_couchdb(own)
     # A thread that waits for a core counts as busy: where the cores are full, they are the cause.
     return {point: sorted((use for use in own.values() if use.kind != "thread"
                            or own.get(("cpu", use.role), use._replace(busy=0.0)).busy < FULL),
                           key=lambda use: -use.busy) for point, own in found.items()}
+
+
+def _add_couchdb(found: dict[tuple[str, str], Use]) -> None:
+    """Makes CouchDB's load a share of the CPU that it runs on. Where that is full, the commit only waits for it."""
+    couchdb = found.pop(("couchdb", "peer"), None)
+    cpus = [key for key, use in found.items() if use.kind == "cpu" and use.busy > 0]
+    if couchdb is None or not (cpus := [key for key in cpus if found[key].node == couchdb.node] or
+                               [key for key in cpus if key == ("cpu", "peer")]):
+        return
+    cpu = found[cpus[0]]
+    found[cpus[0]] = cpu._replace(couchdb=min(couchdb.busy / cpu.busy, 1.0))
+    if cpu.busy >= FULL:
+        found.pop(("commit", "peer"), None)
 
 
 def _uses_in(rows: pd.DataFrame, spans: pd.DataFrame) -> Iterator[tuple[int, Use]]:

@@ -15,7 +15,7 @@ from .._base.quantities import Quantity
 # Resources: what counts in total, and roles that are no nodes, as they run on another's.
 TOTALS = (("received", "rx_bytes"), ("sent", "tx_bytes"), ("written", "disk_write_bytes"),
           ("read", "disk_read_bytes"))
-PROGRAMS = ("chaincode",)
+PROGRAMS = ("chaincode", "couchdb")
 # Joules: what follows the name of a quantity for the whole and for each part, and the column.
 JOULES = (("", "energy_j"), (".idle", "idle_j"), (".busy", "busy_j"), (".radio", "radio_j"))
 

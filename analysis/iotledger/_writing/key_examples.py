@@ -37,6 +37,7 @@ WRITTEN = {
     "fabric.policies": "{ Application: { Readers: ANY Readers } }",
     "fabric.acls": "{ event/Block: /Channel/Application/Admins }", "fabric.configtx": "configtx.yaml",
     "fabric.profile": "ChannelUsingRaft", "fabric.ordererProfile": "TwoOrgsOrdererGenesis",
+    "fabric.indexes": "[owner, [type, size]]", "fabric.chaincodes.*.indexes": "[owner]",
     "fabric.costs": "costs.yaml", "mqtt.profile": "broker.yaml",
     "workload.rounds": f"[{{ label: create, operation: CreateAsset, txNumber: 100, rateControl: {RATE_CONTROL} }}]",
     "rounds[].label": "create", "rounds[].description": "Creates the assets", "rounds[].operation": "CreateAsset",

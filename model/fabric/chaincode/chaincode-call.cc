@@ -9,6 +9,7 @@
 #include "fabric-peer.pb.h"
 
 #include "ns3/collection-config.h"
+#include "ns3/couch-state.h"
 #include "ns3/lifecycle-chaincode.h"
 #include "ns3/signature-policy.h"
 #include "ns3/utf8.h"
@@ -221,6 +222,7 @@ std::optional<std::string>
 ChaincodeCall::GetState(const std::string& key)
 {
     CheckEncoding(key);
+    CheckStorable("GET_STATE", key);
     auto value = m_transaction.simulator.GetState(m_name, key);
     m_transaction.counts.gets++;
     m_transaction.counts.bytesOut += key.size();
@@ -237,6 +239,7 @@ ChaincodeCall::PutState(const std::string& key, std::string value)
     }
     CheckEncoding(key);
     BeginWrite("PUT_STATE");
+    CheckStorable("PUT_STATE", key, value);
     CountWrite(key, m_transaction.counts.puts);
     m_transaction.counts.bytesOut += key.size() + value.size();
     m_transaction.simulator.PutState(m_name, key, std::move(value));
@@ -247,6 +250,7 @@ ChaincodeCall::DelState(const std::string& key)
 {
     CheckEncoding(key);
     BeginWrite("DEL_STATE");
+    CheckStorable("DEL_STATE", key);
     CountWrite(key, m_transaction.counts.deletes);
     m_transaction.counts.bytesOut += key.size();
     m_transaction.simulator.DeleteState(m_name, key);
@@ -257,6 +261,7 @@ ChaincodeCall::GetPrivateData(const std::string& collection, const std::string& 
 {
     CheckEncoding(key);
     const auto name = OpenCollection("GET_STATE", collection, &CollectionAccess::mayRead);
+    CheckStorable("GET_STATE", key);
     std::string error;
     auto value = m_transaction.privateData.Get(name, key, error);
     m_transaction.counts.gets++;
@@ -293,6 +298,7 @@ ChaincodeCall::PutPrivateData(const std::string& collection,
     CheckEncoding(key);
     const auto name = OpenCollection("PUT_STATE", collection, &CollectionAccess::mayWrite);
     BeginWrite("PUT_STATE");
+    CheckStorable("PUT_STATE", key, value);
     CountWrite(collection + '\xfe' + key, m_transaction.counts.puts);
     m_transaction.counts.bytesOut += key.size() + value.size();
     m_transaction.privateData.Put(name, key, std::move(value), false);
@@ -388,7 +394,7 @@ ChaincodeCall::Query(const StateQuery& query)
     }
     if (query.rich)
     {
-        return ChaincodeStub::Query(query);
+        return QueryRich(query);
     }
     return query.collection.empty() ? QueryRange(query) : QueryPrivateRange(query);
 }
@@ -691,6 +697,7 @@ ChaincodeCall::DeletePrivate(const std::string& collection, const std::string& k
     }
     const auto name = OpenCollection(request, collection, &CollectionAccess::mayWrite);
     BeginWrite(request);
+    CheckStorable(request, key);
     CountWrite(collection + '\xfe' + key, m_transaction.counts.deletes);
     m_transaction.counts.bytesOut += key.size();
     m_transaction.privateData.Put(name, key, {}, isPurge);
@@ -722,14 +729,16 @@ ChaincodeCall::QueryPrivateRange(StateQuery query)
         m_transaction.ledger.GetState().FindRange(GetPrivateNamespace(m_name, query.collection),
                                                   query.start,
                                                   query.end);
-    return SendResults(query, [range]() mutable -> std::optional<KeyValue> {
+    auto next = [range]() mutable -> std::optional<KeyValue> {
         if (range.begin == range.end)
         {
             return std::nullopt;
         }
         const auto& [key, entry] = *range.begin++->second;
         return KeyValue{key, entry.value};
-    });
+    };
+    const auto name = GetPrivateNamespace(m_name, query.collection);
+    return SendResults(query, FetchRange(name, query.start, query, next));
 }
 
 ChaincodeStub::Page
@@ -738,19 +747,96 @@ ChaincodeCall::QueryRange(const StateQuery& query)
     m_transaction.counts.bytesOut += query.start.size() + query.end.size() + query.bookmark.size();
     const auto& start = query.bookmark.empty() ? query.start : query.bookmark;
     auto range = m_transaction.simulator.GetStateRange(m_name, start, query.end);
-    auto page = SendResults(query, [range]() mutable -> std::optional<KeyValue> {
+    auto source = FetchRange(m_name, start, query, [range]() mutable -> std::optional<KeyValue> {
         auto next = range.Next();
         return next ? std::make_optional(KeyValue{std::move(next->key), std::move(next->value)})
                     : std::nullopt;
     });
+    auto page = SendResults(query, std::move(source));
     if (query.IsPaginated())
     {
         // The bookmark is the next key, which is not added to the read set (stateleveldb.go).
         auto rest = m_transaction.ledger.GetState().FindRange(m_name, start, query.end);
         std::advance(rest.begin, page.count);
-        page.bookmark = rest.begin == rest.end ? "" : rest.begin->second->first;
+        const auto& last = FindCouchDb() ? query.end : ""; // statecouchdb/couchdb.go, readDocRange
+        page.bookmark = rest.begin == rest.end ? last : rest.begin->second->first;
     }
     return page;
+}
+
+ChaincodeStub::Page
+ChaincodeCall::QueryRich(const StateQuery& query)
+{
+    CheckEncoding(*query.rich);
+    m_transaction.counts.bytesOut += query.rich->size() + query.bookmark.size();
+    const bool isPublic = query.collection.empty();
+    const bool hasPages = isPublic && query.IsPaginated();
+    auto* couchDb = FindCouchDb();
+    if (!couchDb)
+    {
+        FailRequest("GET_QUERY_RESULT",
+                    hasPages ? "ExecuteQueryWithMetadata not supported for leveldb"
+                             : "ExecuteQuery not supported for leveldb");
+    }
+    const auto pages = hasPages ? query : StateQuery();
+    std::shared_ptr<CouchState::Cursor> cursor;
+    try
+    {
+        const auto name = isPublic ? m_name : GetPrivateNamespace(m_name, query.collection);
+        cursor = couchDb->Query(name, *query.rich, pages.pageSize, pages.bookmark);
+    }
+    catch (const std::invalid_argument& error)
+    {
+        FailRequest("GET_QUERY_RESULT", error.what());
+    }
+    auto& simulator = m_transaction.simulator;
+    auto page = SendResults(pages, [&simulator, name = m_name, cursor, isPublic] {
+        auto next = cursor->next();
+        if (next && isPublic) // query_executor.go: the results of a collection are not recorded
+        {
+            simulator.AddRead(name, next->key, next->value.version);
+        }
+        return next ? std::make_optional(
+                          KeyValue{std::move(next->key), std::move(next->value.value)})
+                    : std::nullopt;
+    });
+    page.bookmark = hasPages ? cursor->bookmark : "";
+    return page;
+}
+
+CouchState*
+ChaincodeCall::FindCouchDb() const
+{
+    return dynamic_cast<CouchState*>(m_transaction.ledger.GetState().GetObserver());
+}
+
+void
+ChaincodeCall::CheckStorable(const char* request,
+                             const std::string& key,
+                             std::string_view value) const
+{
+    if (const auto error = FindCouchDb() ? CouchState::Check(key, value) : ""; !error.empty())
+    {
+        FailRequest(request, error);
+    }
+}
+
+std::function<std::optional<ChaincodeStub::KeyValue>()>
+ChaincodeCall::FetchRange(const std::string& name,
+                          const std::string& start,
+                          const StateQuery& query,
+                          std::function<std::optional<KeyValue>()> source) const
+{
+    auto* couchDb = FindCouchDb();
+    if (!couchDb)
+    {
+        return source;
+    }
+    const auto range = m_transaction.ledger.GetState().FindRange(name, start, query.end);
+    return [fetch = couchDb->OpenRange(range, query.pageSize), source = std::move(source)] {
+        fetch();
+        return source();
+    };
 }
 
 ChaincodeStub::Page

@@ -21,6 +21,8 @@ namespace ns3
 namespace iotledger
 {
 
+class CouchState;
+
 /// What the chaincodes that run within one transaction share. Internal.
 struct ChaincodeTransaction
 {
@@ -119,6 +121,22 @@ class ChaincodeCall : public ChaincodeStub
     Page QueryPrivateRange(StateQuery query);
 
     Page QueryRange(const StateQuery& query);
+    Page QueryRich(const StateQuery& query); //!< of the public state or of a collection
+
+    CouchState* FindCouchDb() const; //!< @return null with LevelDB
+
+    /// Fails a @p request with a key or a value that the state database cannot store.
+    void CheckStorable(const char* request,
+                       const std::string& key,
+                       std::string_view value = {}) const;
+
+    /// @return @p source, which with CouchDB also fetches the keys from @p start on, in batches
+    /// @param name the namespace
+    std::function<std::optional<KeyValue>()> FetchRange(
+        const std::string& name,
+        const std::string& start,
+        const StateQuery& query,
+        std::function<std::optional<KeyValue>()> source) const;
 
     /// @return what the peer sends of the results in @p source, and counts it: one page if @p query
     /// is paginated, else all, a message at a time. The caller adds the bookmark.

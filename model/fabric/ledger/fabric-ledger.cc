@@ -201,6 +201,12 @@ FabricLedger::GetState() const
     return m_state;
 }
 
+void
+FabricLedger::SetStateObserver(std::shared_ptr<StateDatabase::Observer> observer)
+{
+    m_state.SetObserver(std::move(observer));
+}
+
 const BlockStore&
 FabricLedger::GetBlocks() const
 {

@@ -128,6 +128,7 @@ class FabricLedger
     std::vector<KeyModification> GetHistory(const std::string& name, const std::string& key) const;
 
     const StateDatabase& GetState() const;
+    void SetStateObserver(std::shared_ptr<StateDatabase::Observer> observer);
     const BlockStore& GetBlocks() const;
     const HistoryDatabase& GetHistoryDatabase() const;
 

@@ -66,6 +66,25 @@ StateDatabase::Namespace::Remove(const std::string& key)
 const VersionedValue*
 StateDatabase::Find(const std::string& name, const std::string& key) const
 {
+    const auto* stored = FindStored(name, key);
+    return m_observer ? m_observer->HandleRead(name, key, stored) : stored;
+}
+
+void
+StateDatabase::SetObserver(std::shared_ptr<Observer> observer)
+{
+    m_observer = std::move(observer);
+}
+
+StateDatabase::Observer*
+StateDatabase::GetObserver() const
+{
+    return m_observer.get();
+}
+
+const VersionedValue*
+StateDatabase::FindStored(const std::string& name, const std::string& key) const
+{
     const auto found = m_namespaces.find(name);
     return found == m_namespaces.end() ? nullptr : found->second.Find(key);
 }
@@ -131,6 +150,10 @@ StateDatabase::Apply(StateUpdates updates)
                 {
                     entries.Remove(key);
                 }
+            }
+            if (m_observer)
+            {
+                m_observer->HandleWrite(name, key, update.value);
             }
             if (update.value)
             {

@@ -11,6 +11,8 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -50,6 +52,23 @@ class StateDatabase
         Ordered::const_iterator end;
     };
 
+    /// Adds the behavior of another database than LevelDB.
+    class Observer
+    {
+      public:
+        virtual ~Observer() = default;
+
+        /// @param stored null if the key has no value @return what Find returns
+        virtual const VersionedValue* HandleRead(const std::string& name,
+                                                 const std::string& key,
+                                                 const VersionedValue* stored) = 0;
+
+        /// @param value is about to be stored, and may be rewritten; none: the key is deleted
+        virtual void HandleWrite(const std::string& name,
+                                 const std::string& key,
+                                 std::optional<std::string>& value) = 0;
+    };
+
     StateDatabase() = default;
     StateDatabase(StateDatabase&&) = default;
     StateDatabase& operator=(StateDatabase&&) = default;
@@ -58,6 +77,12 @@ class StateDatabase
 
     /// @return the value of a key; null if it has none. The pointer is valid until the next Apply.
     const VersionedValue* Find(const std::string& name, const std::string& key) const;
+
+    /// The same as Find, without the observer.
+    const VersionedValue* FindStored(const std::string& name, const std::string& key) const;
+
+    void SetObserver(std::shared_ptr<Observer> observer);
+    Observer* GetObserver() const; //!< @return null if there is none
 
     /// @return the entries of namespace @p name from @p start up to, but not including, @p end. An
     /// empty @p end stands for no end.
@@ -94,6 +119,7 @@ class StateDatabase
     /// @param policy empty: the key has none
     void SetPolicy(const std::string& name, const std::string& key, std::string policy);
 
+    std::shared_ptr<Observer> m_observer;
     std::map<std::string, Namespace> m_namespaces;
     /// By namespace and key. They are apart from the values, so that other keys take no room.
     std::map<std::pair<std::string, std::string>, std::string> m_policies;

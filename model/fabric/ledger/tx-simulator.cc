@@ -91,6 +91,12 @@ TxSimulator::GetStateRange(const std::string& name,
     return iterator;
 }
 
+void
+TxSimulator::AddRead(const std::string& name, const std::string& key, const StateVersion& version)
+{
+    m_namespaces[name].reads[key] = version;
+}
+
 SharedBytes
 TxSimulator::GetReadWriteSet() const
 {

@@ -37,7 +37,6 @@ class RangeQueryReads;
  * Source: Hyperledger Fabric v2.4.3, core/ledger/kvledger/txmgmt/txmgr (tx_simulator.go,
  * query_executor.go) and rwsetutil/rwset_builder.go.
  * PrivateSimulator does the same for private data collections.
- * Left out: rich queries.
  */
 class TxSimulator
 {
@@ -81,6 +80,9 @@ class TxSimulator
     RangeIterator GetStateRange(const std::string& name,
                                 const std::string& start,
                                 const std::string& end);
+
+    /// Records a key that a rich query has returned. The query itself is not recorded.
+    void AddRead(const std::string& name, const std::string& key, const StateVersion& version);
 
     /// @return the encoded TxReadWriteSet: namespaces, reads and writes in the order of their
     /// names' bytes, range queries in the order in which they were made, each once

@@ -6,6 +6,7 @@
 
 #include "block-committer.h"
 
+#include "couch-db-client.h"
 #include "fabric-common.pb.h"
 #include "fabric-peer.pb.h"
 #include "peer-channel.h"
@@ -63,6 +64,7 @@ BlockCommitter::Validate(SharedBytes bytes)
                        "wait behind earlier blocks");
         causes->NameSubject("validation of block " + std::to_string(number));
     }
+    SetCommitting(true);
     m_bytes = bytes.GetSize();
     m_transactions = m_block->data().data_size();
     m_validator.Validate(*m_block,
@@ -91,6 +93,7 @@ BlockCommitter::GatherPrivateData(const std::vector<uint8_t>& codes)
 {
     m_codes = codes;
     m_runtime.traces.blockValidated(m_channel.GetName(), m_block->header().number());
+    SetCommitting(false); // a wait for private data is not CouchDB's
     m_privateData.Retrieve(m_validator.GetPrivateWriters(), codes, [this] { Append(); });
 }
 
@@ -102,6 +105,27 @@ BlockCommitter::Append()
         causes->NameSubject("commit of block " + std::to_string(m_block->header().number()));
     }
     m_bytes += m_privateData.GetBytes();
+    SetCommitting(true);
+    if (m_channel.couchDb)
+    {
+        m_channel.couchDb->Preload(*m_block, m_codes, [this] { WriteBlock(); });
+        return;
+    }
+    WriteBlock();
+}
+
+void
+BlockCommitter::SetCommitting(bool isCommitting)
+{
+    if (m_channel.couchDb)
+    {
+        m_channel.couchDb->SetCommitting(isCommitting);
+    }
+}
+
+void
+BlockCommitter::WriteBlock()
+{
     const auto& costs = m_runtime.costs;
     m_runtime.Run(PerTransaction(costs.appendBlock,
                                  costs.stateValidateTransaction + costs.appendTransaction) +
@@ -137,8 +161,11 @@ BlockCommitter::WriteState()
     }
     m_runtime.RunAfterSync(PerTransaction(costs.writeState, costs.writeStateTransaction), [this] {
         m_runtime.Sync(m_commit.stateBytes, [this] {
-            m_channel.lock.UnlockForWriting();
-            WriteHistory();
+            const auto written = [this] {
+                m_channel.lock.UnlockForWriting();
+                WriteHistory();
+            };
+            m_channel.couchDb ? m_channel.couchDb->Write(m_commit.number, written) : written();
         });
     });
 }
@@ -158,6 +185,7 @@ BlockCommitter::WriteHistory()
 void
 BlockCommitter::Finish()
 {
+    SetCommitting(false);
     const auto commit = std::exchange(m_commit, {});
     m_block.reset();
     for (std::size_t i = 0; i < commit.codes.size(); i++)

@@ -55,6 +55,8 @@ class BlockCommitter
     void Refuse();
     void GatherPrivateData(const std::vector<uint8_t>& codes);
     void Append();
+    void SetCommitting(bool isCommitting); //!< tells CouchDB, whose limit this shows
+    void WriteBlock();
     void Index();
     void WriteState();
     void WriteHistory();

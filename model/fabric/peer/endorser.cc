@@ -7,6 +7,7 @@
 #include "endorser.h"
 
 #include "collection-interest.h"
+#include "couch-db-client.h"
 #include "fabric-rwset.pb.h"
 #include "key-policy-interest.h"
 #include "ledger-querier.h"
@@ -105,6 +106,7 @@ struct Endorser::Job
     MspManager::Identity creator;  //!< null unless it may propose
     ChaincodeContainer::Result result;
     uint64_t height{0};    //!< [block] of the ledger that it has read
+    CouchSimulation couchDb;
     uint64_t execution{0}; //!< its number
     Time overdueAt;        //!< when the chaincode is given up
     uint32_t exchangesLeft{0};
@@ -210,6 +212,7 @@ Endorser::Simulate(const JobPtr& job)
     call.enter = [this, &job](const std::string& name, ChaincodeContainer::Proposal& copy) {
         job->hasUsedOtherChannel = true;
         const auto other = m_channels.find(name);
+        job->couchDb.Enter(other == m_channels.end() ? nullptr : other->second->couchDb.get());
         return other == m_channels.end() ? nullptr : Enter(*other->second, job->proposal, copy);
     };
     Time membershipCost;
@@ -218,7 +221,9 @@ Endorser::Simulate(const JobPtr& job)
                                               const std::string& collection) {
         return job->channel->collections.FindAccess(name, collection, job->creator, membershipCost);
     };
+    job->couchDb.Enter(job->channel->couchDb.get());
     job->result = job->channel->kept.chaincodes.Execute(call);
+    job->couchDb.End();
     if (!job->result.isFound)
     {
         Refuse(job, job->result.message, false);
@@ -247,7 +252,13 @@ Endorser::Simulate(const JobPtr& job)
     {
         AwaitTimeout();
     }
-    Exchange(job);
+    if (job->couchDb.IsEmpty())
+    {
+        Exchange(job);
+        return;
+    }
+    job->couchDb.Send(call.arguments.empty() ? "" : call.arguments.front(),
+                      [this, job] { Exchange(job); });
 }
 
 void

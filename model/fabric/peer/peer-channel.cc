@@ -6,6 +6,7 @@
 
 #include "peer-channel.h"
 
+#include "couch-db-client.h"
 #include "fabric-common.pb.h"
 #include "fabric-msp.pb.h"
 #include "peer-runtime.h"
@@ -84,6 +85,7 @@ PeerLedger::PeerLedger(const FabricLedger::Settings& settings,
 
 PeerChannel::PeerChannel(const PeerRuntime& runtime, PeerLedger& keptOf)
     : kept(keptOf),
+      couchDb(CouchDbClient::Open(runtime, keptOf.config->GetConfig().channel, keptOf.ledger)),
       buffer(keptOf.ledger.GetHeight()),
       collections(runtime, keptOf.ledger.GetState(), *keptOf.config),
       m_runtime(runtime),

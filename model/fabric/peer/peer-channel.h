@@ -36,6 +36,7 @@ namespace ns3
 namespace iotledger
 {
 
+class CouchDbClient;
 class PeerRuntime;
 struct FabricEndpoint;
 
@@ -122,6 +123,7 @@ class PeerChannel : public DeliverChain
 
     PeerLedger& kept;
     SimulationLock lock;
+    std::shared_ptr<CouchDbClient> couchDb; //!< null with LevelDB
     CommitNotifier notifier;
     PayloadBuffer buffer;
     CollectionStore collections;

@@ -1,0 +1,355 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "mango-selector.h"
+
+#include <algorithm>
+#include <boost/xpressive/xpressive_dynamic.hpp>
+#include <stdexcept>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+namespace
+{
+
+[[noreturn]] void
+RefuseArgument(const std::string& name, const CouchJson& argument)
+{
+    RefuseCouchRequest("bad_arg",
+                       "Bad argument for operator " + name + ": " + WriteCouchJson(argument));
+}
+
+std::function<bool(const std::string&)>
+CompilePattern(const CouchJson& pattern)
+{
+    namespace xp = boost::xpressive;
+    try
+    {
+        // As in PCRE, ^ and $ are the ends of the text, and a dot matches no newline.
+        const auto expression = xp::sregex::compile("(?-m)(?-s)" + pattern.get<std::string>());
+        return [expression](const std::string& text) { return xp::regex_search(text, expression); };
+    }
+    catch (const xp::regex_error&)
+    {
+        RefuseArgument("$regex", pattern);
+    }
+}
+
+bool
+HasEqual(const CouchJson& values, const CouchJson& wanted, bool isRaw = false)
+{
+    return std::any_of(values.begin(), values.end(), [&](const CouchJson& value) {
+        return CollateCouchJson(value, wanted, isRaw) == 0;
+    });
+}
+
+} // namespace
+
+void
+RefuseCouchRequest(const std::string& error, const std::string& reason)
+{
+    throw std::invalid_argument("error handling CouchDB request. Error:" + error +
+                                ",  Status Code:400,  Reason:" + reason);
+}
+
+MangoSelector::MangoSelector(const CouchJson& selector)
+{
+    if (!selector.is_object())
+    {
+        RefuseCouchRequest("invalid_selector_json",
+                           "Selector must be a JSON object, not: " + WriteCouchJson(selector));
+    }
+    if (!selector.empty())
+    {
+        *this = Parse(selector, "", false);
+    }
+    if (!HasField())
+    {
+        RefuseCouchRequest("invalid_selector", "One or more conditions is missing a field name.");
+    }
+}
+
+MangoSelector
+MangoSelector::Parse(const CouchJson& selector, const std::string& field, bool isNegated)
+{
+    if (!selector.is_object() || selector.empty())
+    {
+        return ParseEntry("$eq", selector, field, isNegated);
+    }
+    MangoSelector all;
+    all.m_operator = isNegated ? Operator::OR : Operator::AND;
+    for (auto entry = selector.begin(); entry != selector.end(); ++entry)
+    {
+        all.m_operands.push_back(ParseEntry(entry.key(), *entry, field, isNegated));
+    }
+    return all.m_operands.size() == 1 ? all.m_operands.front() : all;
+}
+
+MangoSelector
+MangoSelector::ParseEntry(const std::string& name,
+                          const CouchJson& argument,
+                          const std::string& field,
+                          bool isNegated)
+{
+    if (name.empty() || name.front() != '$')
+    {
+        return Parse(argument, field.empty() ? name : field + "." + name, isNegated);
+    }
+    if (name == "$not")
+    {
+        if (!argument.is_object())
+        {
+            RefuseArgument(name, argument);
+        }
+        return Parse(argument, field, !isNegated);
+    }
+    MangoSelector selector;
+    if (name == "$and" || name == "$or" || name == "$nor")
+    {
+        if (!argument.is_array())
+        {
+            RefuseArgument(name, argument);
+        }
+        const bool negates = isNegated != (name == "$nor");
+        selector.m_operator = (name == "$and") != negates ? Operator::AND : Operator::OR;
+        for (const auto& operand : argument)
+        {
+            selector.m_operands.push_back(Parse(operand, field, negates));
+        }
+        return selector;
+    }
+    static const std::map<std::string, std::string> opposites{{"$lt", "$gte"},
+                                                              {"$lte", "$gt"},
+                                                              {"$gte", "$lt"},
+                                                              {"$gt", "$lte"}};
+    if (const auto opposite = opposites.find(name); isNegated && opposite != opposites.end())
+    {
+        return ParseEntry(opposite->second, argument, field, false);
+    }
+    selector = ParseCondition(name, argument);
+    selector.m_field = field;
+    selector.m_path = SplitCouchField(field);
+    if (selector.m_operator == Operator::EXISTS)
+    {
+        selector.m_argument = argument.get<bool>() != isNegated;
+    }
+    else
+    {
+        selector.m_isNegated = isNegated != (name == "$ne" || name == "$nin");
+    }
+    return selector;
+}
+
+MangoSelector
+MangoSelector::ParseCondition(const std::string& name, const CouchJson& argument)
+{
+    const bool isPair = argument.is_array() && argument.size() == 2 &&
+                        argument[0].is_number_integer() && argument[1].is_number_integer();
+    // Each operator, and whether it takes this argument.
+    const std::map<std::string, std::pair<Operator, bool>> operators{
+        {"$lt", {Operator::LT, true}},
+        {"$lte", {Operator::LTE, true}},
+        {"$eq", {Operator::EQ, true}},
+        {"$ne", {Operator::EQ, true}},
+        {"$gte", {Operator::GTE, true}},
+        {"$gt", {Operator::GT, true}},
+        {"$in", {Operator::IN, argument.is_array()}},
+        {"$nin", {Operator::IN, argument.is_array()}},
+        {"$exists", {Operator::EXISTS, argument.is_boolean()}},
+        {"$type", {Operator::TYPE, argument.is_string()}},
+        {"$mod", {Operator::MOD, isPair && argument[0].get<int64_t>() != 0}},
+        {"$all", {Operator::ALL, argument.is_array()}},
+        {"$size", {Operator::SIZE, argument.is_number_unsigned()}},
+        {"$regex", {Operator::PATTERN, argument.is_string()}},
+        {"$beginsWith", {Operator::PATTERN, argument.is_string()}},
+        {"$elemMatch", {Operator::ELEMENT, argument.is_object()}},
+        {"$allMatch", {Operator::EVERY_ELEMENT, argument.is_object()}},
+        {"$keyMapMatch", {Operator::KEY, argument.is_object()}},
+    };
+    const auto found = operators.find(name);
+    if (found == operators.end())
+    {
+        for (const char* known : {"$where", "$geoWithin", "$geoIntersects", "$near", "$nearSphere"})
+        {
+            if (name == known)
+            {
+                RefuseCouchRequest("not_supported", "Unsupported operator: " + name);
+            }
+        }
+        RefuseCouchRequest("invalid_operator", "Invalid operator: " + name);
+    }
+    if (!found->second.second)
+    {
+        RefuseArgument(name, argument);
+    }
+    MangoSelector selector;
+    selector.m_operator = found->second.first;
+    selector.m_argument = argument;
+    if (name == "$regex")
+    {
+        selector.m_pattern = CompilePattern(argument);
+    }
+    else if (name == "$beginsWith")
+    {
+        selector.m_pattern = [start = argument.get<std::string>()](const std::string& text) {
+            return text.compare(0, start.size(), start) == 0;
+        };
+    }
+    else if (selector.m_operator >= Operator::ELEMENT)
+    {
+        selector.m_operands.push_back(Parse(argument, "", false));
+    }
+    return selector;
+}
+
+bool
+MangoSelector::HasField() const
+{
+    return m_operator <= Operator::OR || !m_field.empty();
+}
+
+bool
+MangoSelector::Matches(const CouchJson& document) const
+{
+    const auto matches = [&](const MangoSelector& operand) { return operand.Matches(document); };
+    if (m_operator == Operator::AND)
+    {
+        return std::all_of(m_operands.begin(), m_operands.end(), matches);
+    }
+    if (m_operator == Operator::OR) // CouchDB ignores an empty one
+    {
+        return m_operands.empty() || std::any_of(m_operands.begin(), m_operands.end(), matches);
+    }
+    bool isMissing = false;
+    if (const auto* value = FindCouchField(document, m_path, &isMissing))
+    {
+        return Holds(*value) != m_isNegated;
+    }
+    return isMissing && m_operator == Operator::EXISTS && !m_argument.get<bool>();
+}
+
+bool
+MangoSelector::Holds(const CouchJson& value) const
+{
+    const bool isRaw = m_field == "_id";
+    const auto order = [&] { return CollateCouchJson(value, m_argument, isRaw); };
+    const auto matches = [this](const CouchJson& inner) {
+        return m_operands.front().Matches(inner);
+    };
+    const auto isInValue = [&value](const CouchJson& wanted) { return HasEqual(value, wanted); };
+    switch (m_operator)
+    {
+    case Operator::LT:
+        return order() < 0;
+    case Operator::LTE:
+        return order() <= 0;
+    case Operator::EQ:
+        return order() == 0;
+    case Operator::GTE:
+        return order() >= 0;
+    case Operator::GT:
+        return order() > 0;
+    case Operator::IN:
+        return value.is_array() ? std::any_of(m_argument.begin(), m_argument.end(), isInValue)
+                                : HasEqual(m_argument, value, isRaw);
+    case Operator::EXISTS:
+        return m_argument.get<bool>();
+    case Operator::TYPE:
+        return m_argument.get_ref<const std::string&>() == value.type_name();
+    case Operator::MOD:
+        return value.is_number_integer() &&
+               value.get<int64_t>() % m_argument[0].get<int64_t>() == m_argument[1].get<int64_t>();
+    case Operator::ALL:
+        return value.is_array() && !m_argument.empty() &&
+               (std::all_of(m_argument.begin(), m_argument.end(), isInValue) ||
+                (m_argument.size() == 1 && m_argument[0] == value));
+    case Operator::SIZE:
+        return value.is_array() && value.size() == m_argument.get<uint64_t>();
+    case Operator::PATTERN:
+        return value.is_string() && m_pattern(value.get_ref<const std::string&>());
+    case Operator::ELEMENT:
+        return value.is_array() && std::any_of(value.begin(), value.end(), matches);
+    case Operator::EVERY_ELEMENT:
+        return value.is_array() && !value.empty() &&
+               std::all_of(value.begin(), value.end(), matches);
+    default: // KEY
+        for (auto entry = value.begin(); value.is_object() && entry != value.end(); ++entry)
+        {
+            if (matches(CouchJson(entry.key())))
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+}
+
+bool
+MangoSelector::Requires(const std::string& field) const
+{
+    const auto needs = [&field](const MangoSelector& operand) { return operand.Requires(field); };
+    switch (m_operator)
+    {
+    case Operator::AND:
+        return std::any_of(m_operands.begin(), m_operands.end(), needs);
+    case Operator::OR:
+        return !m_operands.empty() && std::all_of(m_operands.begin(), m_operands.end(), needs);
+    default:
+        return m_field == field && (m_operator != Operator::EXISTS || m_argument.get<bool>());
+    }
+}
+
+bool
+MangoSelector::IsConstant(const std::string& field) const
+{
+    if (m_operator == Operator::AND)
+    {
+        return std::any_of(m_operands.begin(), m_operands.end(), [&field](const auto& operand) {
+            return operand.IsConstant(field);
+        });
+    }
+    return m_operator == Operator::EQ && !m_isNegated && m_field == field;
+}
+
+std::map<std::string, MangoSelector::Range>
+MangoSelector::GetRanges() const
+{
+    std::map<std::string, Range> ranges;
+    AddRanges(ranges);
+    return ranges;
+}
+
+void
+MangoSelector::AddRanges(std::map<std::string, Range>& ranges) const
+{
+    if (m_operator == Operator::AND)
+    {
+        for (const auto& operand : m_operands)
+        {
+            operand.AddRanges(ranges);
+        }
+    }
+    if (m_operator < Operator::LT || m_operator > Operator::GT || m_isNegated)
+    {
+        return;
+    }
+    auto& [low, high] = ranges[m_field];
+    const bool isRaw = m_field == "_id";
+    if (m_operator >= Operator::EQ && (!low || CollateCouchJson(m_argument, *low, isRaw) > 0))
+    {
+        low = &m_argument;
+    }
+    if (m_operator <= Operator::EQ && (!high || CollateCouchJson(m_argument, *high, isRaw) < 0))
+    {
+        high = &m_argument;
+    }
+}
+
+} // namespace iotledger
+} // namespace ns3

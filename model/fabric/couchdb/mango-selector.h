@@ -1,0 +1,108 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#ifndef MANGO_SELECTOR_H
+#define MANGO_SELECTOR_H
+
+#include "couch-json.h"
+
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+/// Throws a std::invalid_argument with what a peer says when CouchDB refuses a request. Internal.
+[[noreturn]] void RefuseCouchRequest(const std::string& error, const std::string& reason);
+
+/**
+ * @ingroup iot-ledger
+ * @brief The selector of a CouchDB query, such as `{"size": {"$gt": 5}}`. Internal.
+ *
+ * As in CouchDB, negations are moved down to the conditions on fields. So a document that lacks a
+ * field matches no condition on it but `"$exists": false`, not even under `$not`.
+ *
+ * Source: Apache CouchDB, src/mango/src/mango_selector.erl and mango_idx_view.erl.
+ * Left out: `$text`, which needs a search server. `$regex` has the syntax of Boost.Xpressive, which
+ * is Perl's without possessive quantifiers and Unicode classes. An error quotes a wrong argument in
+ * JSON, and CouchDB in Erlang.
+ */
+class MangoSelector
+{
+  public:
+    /// The values of a field that can match, bounds included. They point into the selector.
+    struct Range
+    {
+        const CouchJson* low{nullptr}; //!< null: none
+        const CouchJson* high{nullptr};
+    };
+
+    MangoSelector() = default; //!< matches everything
+
+    /// @throws std::invalid_argument as RefuseCouchRequest does
+    explicit MangoSelector(const CouchJson& selector);
+
+    bool Matches(const CouchJson& document) const;
+
+    /// @return whether every document that matches has @p field
+    bool Requires(const std::string& field) const;
+
+    /// @return whether @p field must equal one value
+    bool IsConstant(const std::string& field) const;
+
+    /// @return the fields that comparisons restrict, other than those under an `$or`
+    std::map<std::string, Range> GetRanges() const;
+
+  private:
+    enum class Operator
+    {
+        AND,
+        OR,
+        LT,
+        LTE,
+        EQ,
+        GTE,
+        GT,
+        IN,
+        EXISTS,
+        TYPE,
+        MOD,
+        ALL,
+        SIZE,
+        PATTERN, //!< $regex and $beginsWith
+        ELEMENT,
+        EVERY_ELEMENT,
+        KEY,
+    };
+
+    static MangoSelector Parse(const CouchJson& selector, const std::string& field, bool isNegated);
+    static MangoSelector ParseEntry(const std::string& name,
+                                    const CouchJson& argument,
+                                    const std::string& field,
+                                    bool isNegated);
+    static MangoSelector ParseCondition(const std::string& name, const CouchJson& argument);
+
+    bool Holds(const CouchJson& value) const; //!< of the field, without the negation
+    bool HasField() const;                    //!< whether each condition names one
+    void AddRanges(std::map<std::string, Range>& ranges) const;
+
+    Operator m_operator{Operator::AND};
+    bool m_isNegated{false}; //!< never with AND, OR, EXISTS, or a comparison other than EQ
+    std::string m_field;     //!< empty: the value itself
+    CouchPath m_path;
+    CouchJson m_argument;
+    std::vector<MangoSelector> m_operands;
+    std::function<bool(const std::string&)> m_pattern;
+};
+
+} // namespace iotledger
+} // namespace ns3
+
+#endif /* MANGO_SELECTOR_H */

@@ -1,0 +1,154 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""What CouchDB costs, held to the measured runs and to its attributes, and how a scenario names it and its indexes."""
+
+import json
+from pathlib import Path
+
+import iotledger as il
+import pytest
+from iotledger import cli
+from iotledger.reproduce import couchdb
+
+ROOT = Path(__file__).resolve().parents[2]
+BY_OWNER = '{"selector": {"Owner": "o1"}}'
+
+
+def scenario(**fabric):
+    return {"network": {"fidelity": "message"},
+            "fabric": {"chaincode": "key-value", "stateDatabase": "couchdb", "organizations": 1, "orderers": 1,
+                       "BatchTimeout": "100ms", **fabric}}
+
+
+def workload(function, *arguments, count=1, rate=20):
+    return {"operations": {"call": {"function": function, "arguments": list(arguments), "readOnly": function != "Put"}},
+            "rounds": [{"label": "calls", "operation": "call", "txNumber": count,
+                        "rateControl": {"type": "fixed-rate", "opts": {"tps": rate}}}]}
+
+
+def profile(folder, **costs):
+    path = folder / "costs.yaml"
+    path.write_text(json.dumps({"name": "own", "description": "a test", "library": "none", "couchdb": costs}))
+    return str(path)
+
+
+def test_the_measured_runs_are_met(tmp_path):
+    rows = couchdb.compare(tmp_path, 1, ("commit", "1000 keys", "saturated"), repetitions=1)
+
+    # Where LevelDB was measured too, only the difference or the ratio tells of CouchDB: the rest is Fabric 2.4.3's.
+    of_leveldb = {(row.source, row.item) for row in rows if row.condition == "LevelDB"}
+    own = [row for row in rows if (row.source, row.item) not in of_leveldb]
+    assert len(own) == 12 and {row.role for row in own} == {"fit", "check"}
+    for row in own:  # a single repetition of a few dozen reads varies more
+        assert abs(row.error_percent) <= (50 if row.source.startswith("1000 keys") else 30), row
+
+
+@pytest.mark.parametrize("size, expected", [(64, [1, 0, 1, 1, 0, 1, 0]), (0, [1] * 7)])
+def test_the_cache_fills_by_reading_holds_no_absent_key_and_is_lost_in_a_crash(tmp_path, size, expected):
+    reads = []
+
+    async def caller(node):
+        async def read(*keys):
+            for key in keys:
+                reads.append(round((await node.evaluate("Get", key)).latency))
+
+        await node.submit("Put", "a", "1")
+        await read("a", "a", "absent", "absent")
+        await node.submit("Put", "a", "2")
+        await read("a")
+        await node.sleep(60)
+        await read("a", "a")
+
+    il.run({**scenario(costs=profile(tmp_path, Read="1s"), couchDBConfig={"cacheSize": size}),
+            "faults": [{"type": "crash", "node": "peer1.org1", "at": "20s", "until": "21s"}]},
+           devices={"caller": caller})
+
+    assert reads == expected
+
+
+def test_a_query_waits_for_its_index_unless_couchdb_has_had_time_to_update_it(tmp_path):
+    async def caller(node):
+        for first, pause in ((0, 0), (200, 10)):
+            await node.submit("Fill", first, 200)
+            await node.sleep(pause)
+            for _ in range(2):
+                await node.evaluate("Query", BY_OWNER)
+
+    costs = profile(tmp_path, IndexDocument="10ms")
+    result = il.run(scenario(costs=costs, indexes="Owner"), devices={"caller": caller})
+
+    assert list(result.queries["duration_s"]) == pytest.approx([2.01, 0.01, 0.01, 0.01], abs=0.005)  # on one core
+    own = result.resources[result.resources["role"] == "couchdb"]
+    assert own["process_cpu_s"].sum() == pytest.approx(4, abs=0.4)
+
+
+def test_a_range_is_fetched_in_batches(tmp_path):
+    requests = []
+
+    async def caller(node):
+        await node.submit("Fill", 0, 25)
+        for call in (("Range", "", ""), ("Range", "k000000", "k000010"), ("Range", "x", "y"),
+                     ("RangePage", "", "", 12, "")):
+            requests.append(round((await node.evaluate(*call)).latency))
+
+    il.run(scenario(costs=profile(tmp_path, Range="1s"), couchDBConfig={"internalQueryLimit": 10}),
+           devices={"caller": caller})
+
+    assert requests == [3, 1, 1, 2]
+
+
+def test_the_shipped_scenario_names_the_query_without_an_index(tmp_path, capsys):
+    assert cli.main(["run", str(ROOT / "scenarios/fabric-couchdb.yaml"), "--out", str(tmp_path), "--jobs", "1"]) == 0
+
+    printed = " ".join("".join(capsys.readouterr()).split())
+    assert printed.count("no index serves") == 1 and "examined up to 2,100 documents, and returned 10" in printed
+    assert "Rich queries" in (tmp_path / "report.html").read_text(encoding="utf-8")
+    rows = il.Result(tmp_path).queries.fillna("")
+    assert {*rows[["index", "examined", "returned"]].itertuples(index=False, name=None)} == {("Owner", 10, 10),
+                                                                                             ("", 2100, 10)}
+
+
+@pytest.mark.parametrize("costs, call, cores, words", [
+    ({"Read": "50ms"}, ("Get", "absent"), 1, "of its load is CouchDB"),
+    ({"Savepoint": "500ms"}, ("Put", "k${index}", "v"), 8, "the commit of blocks to CouchDB at peer1.org1")])
+def test_couchdb_is_named_as_the_bottleneck(tmp_path, capsys, costs, call, cores, words):
+    path = tmp_path / "full.yaml"
+    path.write_text(json.dumps({**scenario(costs=profile(tmp_path, **costs)), "hosts": {"peer": {"cores": cores}},
+                                "workload": workload(*call, count=120, rate=25)}))
+
+    assert cli.main(["run", str(path), "--out", str(tmp_path / "out")]) == 0
+
+    assert any(line.startswith("bottleneck: ") and words in line for line in capsys.readouterr().out.splitlines())
+
+
+@pytest.mark.parametrize("written, resolved", [
+    ("couchdb", "CouchDB"), ("goleveldb", "LevelDB"), ("leveldb", "LevelDB")])
+def test_spellings(written, resolved):
+    own = il.Scenario.of({**scenario(stateDatabase=written), "workload": workload("Get", "a")})
+
+    assert own.get("fabric.stateDatabase") == resolved
+
+
+@pytest.mark.parametrize("index, expected", [
+    ({"field": "a"}, "index, ddoc, name or type, not field"), ({"fields": []}, "at least one entry in fields"),
+    ({"fields": [{"a": "up"}]}, "Invalid sort direction"), ({"fields": "a", "type": "text"}, "the type json"),
+    ({"fields": "a", "partial_filter_selector": {"a": {"$like": 1}}}, "Invalid operator")])
+def test_a_wrong_index_is_refused_before_the_run(index, expected):
+    with pytest.raises(ValueError, match=f"fabric.indexes: expected .*{expected}"):
+        il.Scenario.of({**scenario(indexes=[index]), "workload": workload("Get", "a")})
+
+
+@pytest.mark.parametrize("folder", ["indexes", "collections/secrets/indexes"])
+def test_the_indexes_in_a_chaincode_s_folder_are_read(tmp_path, folder):
+    (tmp_path / "package.json").write_text('{"name": "own", "scripts": {"start": "fabric-chaincode-node start"}}')
+    path = tmp_path / "META-INF/statedb/couchdb" / folder / "owner.json"
+    path.parent.mkdir(parents=True)
+    own = {**scenario(chaincode=str(tmp_path)), "workload": workload("Get", "a")}
+    path.write_text('{"index": {"fields": ["owner"]},\r\n"type": "json"}\r\n', encoding="utf-8-sig")
+    il.Scenario.of(own)
+
+    path.write_text('{"index": {"field": ["owner"]}}')
+
+    with pytest.raises(ValueError, match="owner.json: fabric.indexes: expected fields or partial_filter_selector"):
+        il.Scenario.of(own)
