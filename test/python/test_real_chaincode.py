@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The contracts of examples/chaincode, on Fabric's own shims. tools/test.sh installs those for Node.js."""
 
+import hashlib
 import json
 import os
 import shutil
@@ -61,6 +62,43 @@ def test_the_contract_in_javascript_gives_the_same_tables_as_its_twin_in_cpp(exa
     assert [own.value.split()[0] for own in real[10:17]] == ["0", "99", "100", "101", "200", "150", "55"]
 
 
+def compare_with_twin(examples, calls, **fabric):
+    """@return what the contract in JavaScript answers to the calls, which must be what the built-in chaincode does"""
+    real, built_in = ([(end.code, end.value) for end in run(own, calls, organizations=1, **fabric)[0]]
+                      for own in (examples / "key-value", "key-value"))
+    assert real == built_in and {code for code, _ in real} <= {"OK", "VALID"}
+    return [value for _, value in real]
+
+
+@needs_node
+def test_the_contract_sets_and_reads_the_policy_of_a_key(examples):
+    calls = [("!Put", "a", "1"), ("Endorsers", "a", ""), ("!SetEP", "a", "Org2MSP"), ("Endorsers", "a", ""),
+             ("!Put", "a", "2")]
+    ends, _ = run(examples / "key-value", calls, chaincodeProcess="shared")
+
+    assert all(ends) and (ends[1].value, ends[3].value) == ("", "Org2MSP")
+
+
+@needs_node
+def test_the_contract_keeps_private_data_as_its_twin_does(examples):
+    own = "_implicit_org_Org1MSP"
+    values = compare_with_twin(examples, [
+        ("!PutPrivate", own, "a"), ("!PutPrivate", own, "b"), ("GetPrivate", own, "a"), ("GetPrivateHash", own, "a"),
+        ("RangePrivate", own, "a", "z"), ("!SetPrivateEP", own, "a", "Org1MSP"), ("!DelPrivate", own, "a"),
+        ("!PurgePrivate", own, "b"), ("RangePrivate", own, "a", "z")], version="2.5")
+
+    assert values[2:5] == ["secret", hashlib.sha256(b"secret").hexdigest(), "2 12"] and values[-1] == "0 0"
+
+
+@needs_node
+def test_the_contract_queries_couchdb_as_its_twin_does(examples):
+    query = json.dumps({"selector": {"Size": 3}})
+    values = compare_with_twin(examples, [("!Fill", 0, 30), ("Query", query), ("QueryPage", query, 2, "")],
+                               stateDatabase="CouchDB")
+
+    assert [value.split()[0] for value in values[1:]] == ["3", "2"]
+
+
 @needs_node
 def test_the_contract_sees_its_history_its_proposal_its_client_and_its_peer(examples):
     organizations = [{"name": "Org1", "peers": 1, "attributes": {"role": "auditor"}}]
@@ -74,6 +112,26 @@ def test_the_contract_sees_its_history_its_proposal_its_client_and_its_peer(exam
     assert (proposal["txId"], proposal["role"], proposal["peer"]) == (ends[3].id, "auditor", "Org1MSP")
     assert len(proposal["nonce"]) == 48 and proposal["signatureBytes"] >= 70 and "CN=" in proposal["client"]
     assert f"INVOKE_CHAINCODE failed: transaction ID: {ends[4].id}: " in ends[4].error
+
+
+@needs_node
+def test_a_range_that_is_left_early_is_read_to_the_end_of_its_first_page_only(examples):
+    """A peer reads 101 results for its first answer (query_response_generator.go), so only these can conflict."""
+    ends = []
+
+    async def device(node):
+        await node.submit("Fill", 0, 150)
+        for changed in ("k000100", "k000101"):
+            await node.sleep(1)
+            write = node.submit("Put", changed, "new")
+            await node.sleep(0.2)
+            ends.append((await node.submit("FirstPut", "k", "l", "first")).code)
+            await write
+
+    il.run({"network": {"fidelity": "message"},
+            "fabric": {"chaincode": str(examples / "key-value"), "organizations": 1}}, devices={"device": device})
+
+    assert ends == ["PHANTOM_READ_CONFLICT", "VALID"]
 
 
 @needs_node

@@ -55,6 +55,7 @@ def execute(options: argparse.Namespace) -> int:
 
 def _describe(scenario: Any, points: Any, jobs: int) -> None:
     from .._base.text import clipped, noun, print_table
+    from .._store import mentions
     from .._writing import overview
     from .._writing.shipped import Effort
 
@@ -72,5 +73,7 @@ def _describe(scenario: Any, points: Any, jobs: int) -> None:
                f"{noun(scenario.repetitions, 'repetitions')})")
     print(f"runs:  {effort.runs}{product if effort.runs > 1 else ''}")
     unknown = "; plug-ins may take much longer" if any(point.own_parts for point in points) else ""
+    if any(own.kind == mentions.PROGRAM for own in mentions.find(points[0].yaml)):
+        unknown += "; a real chaincode adds its build, and some milliseconds for each call"
     jobs = min(jobs, effort.runs)
     print(f"time:  about {effort.duration(jobs)} on {jobs} {noun(jobs, 'cores')} (a rough estimate{unknown})")

@@ -74,6 +74,8 @@ LoopbackSocket::LoopbackSocket(int number)
 {
     const int on = 1;
     setsockopt(number, IPPROTO_TCP, TCP_NODELAY, &on, sizeof(on));
+    const timeval step{0, std::chrono::microseconds(RealWait::STEP).count()};
+    setsockopt(number, SOL_SOCKET, SO_RCVTIMEO, &step, sizeof(step));
 }
 
 bool
@@ -168,9 +170,9 @@ LoopbackSocket::Send(std::vector<uint8_t>& bytes) const
 }
 
 std::size_t
-LoopbackSocket::Receive(std::vector<uint8_t>& buffer) const
+LoopbackSocket::Receive(std::vector<uint8_t>& buffer, bool waits) const
 {
-    const auto size = recv(m_socket.Get(), buffer.data(), buffer.size(), MSG_DONTWAIT);
+    const auto size = recv(m_socket.Get(), buffer.data(), buffer.size(), waits ? 0 : MSG_DONTWAIT);
     if (size == 0 || (size < 0 && !MustWait()))
     {
         throw ProgramError(CLOSED);

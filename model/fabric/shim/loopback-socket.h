@@ -47,8 +47,9 @@ class LoopbackSocket
     /// Sends what there is room for, and removes that from @p bytes.
     void Send(std::vector<uint8_t>& bytes) const;
 
-    /// @return [B] how much has come, and is now in @p buffer. It does not wait.
-    std::size_t Receive(std::vector<uint8_t>& buffer) const;
+    /// @return [B] how much has come, and is now in @p buffer
+    /// @param waits whether to wait up to RealWait::STEP, which saves the system call of Await
+    std::size_t Receive(std::vector<uint8_t>& buffer, bool waits) const;
 
   private:
     explicit LoopbackSocket(int number);

@@ -89,7 +89,10 @@ ShimStream::Receive(const RealWait& wait)
             throw ProgramError(m_failure);
         }
         Flush();
-        m_socket.Await(!m_frames.empty()) ? Read() : wait.Check();
+        if (!(m_frames.empty() ? Read(true) : m_socket.Await(true) && Read(false)))
+        {
+            wait.Check();
+        }
     }
 }
 
@@ -114,10 +117,10 @@ ShimStream::Flush()
     }
 }
 
-void
-ShimStream::Read()
+bool
+ShimStream::Read(bool waits)
 {
-    const auto size = m_socket.Receive(m_received);
+    const auto size = m_socket.Receive(m_received, waits);
     if (!m_session.Receive(SharedBytes({reinterpret_cast<const char*>(m_received.data()), size})))
     {
         throw ProgramError(NOT_GRPC);
@@ -134,6 +137,7 @@ ShimStream::Read()
         m_session.UpdateWindow(0, static_cast<uint32_t>(m_unreturned));
         m_session.UpdateWindow(m_stream, static_cast<uint32_t>(std::exchange(m_unreturned, 0)));
     }
+    return size > 0;
 }
 
 void
@@ -149,7 +153,7 @@ ShimStream::AnswerPings()
         {
             if (m_failure.empty())
             {
-                Read();
+                Read(false);
                 Flush();
             }
         }

@@ -44,8 +44,8 @@ class ShimStream : private Http2Observer
     SharedBytes Receive(const RealWait& wait); //!< @throws ProgramError
 
   private:
-    void Flush(); //!< sends what there is room for
-    void Read();  //!< takes what has come
+    void Flush();          //!< sends what there is room for
+    bool Read(bool waits); //!< takes what has come @return whether anything has
     void AnswerPings();
 
     void BeginHeaders(int32_t stream) override;
