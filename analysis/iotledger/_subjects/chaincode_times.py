@@ -34,7 +34,8 @@ def table_of(folder: Path) -> Table | None:
     if not runs:
         return None
     times = TIMES | (WALL if any(row["cpuSeconds"] is None for rows in runs.values() for row in rows) else {})
-    calls = {names: sum(row["calls"] for row in rows) for names, rows in runs.items()}
+    calls: dict[tuple[str, str], int] = {
+        names: sum(row["calls"] for row in rows) for names, rows in runs.items()}
     cells = [[*map(_plain, names), f"{calls[names]:,}", *(_mean(runs[names], time) for time in times)]
              for names in sorted(runs, key=lambda names: -calls[names])]
     return Table(["chaincode", "function", "calls", *times.values()], cells, text_columns=2)
