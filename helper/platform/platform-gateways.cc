@@ -6,6 +6,7 @@
 
 #include "platform-gateways.h"
 
+#include "ns3/caller-identity.h"
 #include "ns3/ledger-operation.h"
 #include "ns3/simulator.h"
 #include "ns3/trace-handlers.h"
@@ -376,6 +377,11 @@ PlatformGateways::CallOperation(const Gateway& gateway,
     context.client = gateway.name;
     context.mspId = client->GetIdentity().GetMspId();
     context.identityId = MakeDeviceId(client->GetIdentity().GetCertificate()).value_or("");
+    context.formatId = [&client, &gateway](const std::string& holder, bool isNode) {
+        const auto form = isNode ? CallerIdForm::NODE : CallerIdForm::GO;
+        const auto id = FormatCallerId(client->GetIdentity().GetCertificate(), form);
+        return holder == gateway.name ? id.value_or("") : ""; // it knows no other identities
+    };
     context.now = Simulator::Now();
     context.seed = m_network.scenario.GetSeed();
     context.arguments = &arguments;

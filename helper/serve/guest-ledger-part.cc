@@ -313,7 +313,8 @@ class GuestLedgerPart : public SimulationPart
         const auto organization = m_fabric.GetOrganization(spec.name);
         const auto crypto = m_fabric.GetParticipant(spec.GetNodeName(1))
                                 .environment.crypto; // which never signs for them
-        for (uint32_t number = 0; number <= std::max<std::size_t>(spec.roles.size(), 1); ++number)
+        const auto users = std::max<std::size_t>({spec.roles.size(), spec.attributes.size(), 1});
+        for (uint32_t number = 0; number <= users; ++number)
         {
             const auto name = number == 0 ? "Admin" : "User" + std::to_string(number);
             const auto user = number == 0
