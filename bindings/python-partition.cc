@@ -41,7 +41,7 @@ AdvanceStep(PythonRun& run, int64_t until, const std::vector<py::bytes>& batches
     auto* simulation = run.Use();
     if (!simulation || !simulation->GetNetwork().partition)
     {
-        throw std::logic_error("this run is no partition, or it is over");
+        throw std::logic_error("this run is not a partition, or it is over");
     }
     auto& exchange = simulation->GetNetwork().partition->GetExchange();
     for (uint32_t from = 0; from < batches.size(); ++from)

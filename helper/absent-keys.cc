@@ -38,7 +38,7 @@ ExplainAbsentKey(const std::string& section, const std::string& word)
          "did you mean 'fabric.collections' or 'fabric.gossip.pvtData'?"},
         {{"", "traffic"},
          {"sensors", "sensor"},
-         "sensors are traffic.publishers, or devices if they run a program of your own"},
+         "sensors are traffic.publishers, or devices if they run your own program"},
         {{""}, {"ledger", "blockchain", "hyperledger"}, "did you mean 'fabric'?"},
         {{""}, {"repeat", "repeats", "runs"}, "did you mean 'sweep.repetitions'?"},
         {{""}, {"telemetry"}, "did you mean 'traffic'?"},

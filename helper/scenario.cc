@@ -76,8 +76,7 @@ Scenario::Scenario(ScenarioValue written)
     m_point = point;
     if (!IsFileName(GetName())) // the folder keeps the results
     {
-        m_point->Refuse("name",
-                        "a name that a folder can have (1 to 255 bytes, no /, no . in front)");
+        m_point->Refuse("name", "a valid folder name (1 to 255 bytes, no /, no leading .)");
     }
     Omissions omissions;
     std::map<std::string, std::string> ofLength; // the first warning of any point, by key

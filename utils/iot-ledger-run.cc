@@ -125,9 +125,8 @@ main(int argc, char* argv[])
     bool pcap = false;
     bool netanim = false;
     CommandLine commandLine(__FILE__);
-    commandLine.Usage(
-        "Simulates a scenario file. Behind it, KEY=VALUE changes a key. --RngRun is the "
-        "number of the first run.");
+    commandLine.Usage("Simulates a scenario file. KEY=VALUE after the file name overrides a key. "
+                      "--RngRun is the number of the first run.");
     commandLine.AddNonOption("scenario", "Scenario file", file);
     commandLine.AddValue("out", "Folder for the results; empty: results/NAME", out);
     commandLine.AddValue("pcap", "Record every node's link for Wireshark", pcap);

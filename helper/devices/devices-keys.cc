@@ -56,7 +56,7 @@ CheckDeviceNames(const ScenarioValue& scenario, const ScenarioParts& parts)
         {
             throw ScenarioError(location,
                                 "devices",
-                                "a name that is no role of resources.csv",
+                                "a name that is not a role in resources.csv",
                                 name);
         }
         for (const auto* part : parts.GetAll())
@@ -71,7 +71,8 @@ CheckDeviceNames(const ScenarioValue& scenario, const ScenarioParts& parts)
                         throw ScenarioError(
                             location,
                             "devices",
-                            "a name that does not begin as those of other nodes do (" + glob + ")",
+                            "a name that does not begin like the names of other nodes (" + glob +
+                                ")",
                             name);
                     }
                 }

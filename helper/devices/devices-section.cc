@@ -35,11 +35,11 @@ CheckDeviceKeys(ScenarioPoint& point, const std::vector<std::string>& nodes)
     {
         const double all =
             point.GetNumber("keyVerification.devices") + static_cast<double>(nodes.size());
-        point.CheckAmount(
-            "devices",
-            all * all,
-            MOST_MESSAGES,
-            "messages with keys, as each device's goes to all others without keys: false");
+        point.CheckAmount("devices",
+                          all * all,
+                          MOST_MESSAGES,
+                          "key messages, because each device's key goes to all other devices "
+                          "unless keys is false");
         point.AddWork({all * static_cast<double>(nodes.size()), 0});
     }
 }
@@ -94,8 +94,8 @@ class DevicesSection : public Section
             if (devices > MOST_DEVICES || clients > MOST_CLIENTS)
             {
                 entry.Refuse("count",
-                             "at most 1000000 devices in all groups, and 100000 without ledger: "
-                             "false beside a ledger");
+                             "at most 1000000 devices in all groups, and at most 100000 that are "
+                             "ledger clients (see ledger: false)");
             }
             if (group.program.empty())
             {

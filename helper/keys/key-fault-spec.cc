@@ -79,8 +79,9 @@ ReadKeyFault(ScenarioFields& entry, uint32_t devices, const std::vector<std::str
         if (!entry.Find("devices"))
         {
             entry.Refuse("",
-                         fault.type == "sybil" ? "devices with type sybil: how many are made up"
-                                               : "devices or broker: true with type compromise");
+                         fault.type == "sybil"
+                             ? "devices with type sybil: the number of fake devices"
+                             : "devices or broker: true with type compromise");
         }
         fault.devices = ReadDeviceShare(*entry.Find("devices"), entry.GetName("devices"));
         entry.Set("devices", fault.devices.ToText());
@@ -172,12 +173,12 @@ ReadFaults(const ScenarioFields& scenario, uint32_t devices, const std::vector<s
         const auto most = isSybil ? MAX_CONNECTIONS : unnamed;
         if (fault.devices.Of(devices) > most)
         {
-            scenario.Refuse(
-                "faults[].devices",
-                "at most " + std::to_string(most) +
-                    (isSybil ? " made-up devices, one for each port of the attacker's machine"
-                             : ", the devices that no fault names"),
-                fault.devices.ToText());
+            scenario.Refuse("faults[].devices",
+                            "at most " + std::to_string(most) +
+                                (isSybil
+                                     ? " fake devices, one for each port of the attacker's machine"
+                                     : ", the devices that no fault names"),
+                            fault.devices.ToText());
         }
     }
     return faults;

@@ -41,7 +41,7 @@ ReadDrawnTopics(ScenarioFields& scenario, uint32_t devices)
         const auto count = quantity::ParseCount(scenario.FindText(key)).value_or(0);
         if (count == 0 || count >= TopicSettings::ALL)
         {
-            scenario.Refuse(key, "how many devices, from 1, or all");
+            scenario.Refuse(key, "a number of devices, at least 1, or all");
         }
         topics.subscribersPerTopic = static_cast<uint32_t>(count);
         scenario.Set(key, std::to_string(count));
@@ -96,20 +96,21 @@ CountKeyMessages(const ScenarioPoint& point, const KeySettings& settings)
         point.CheckAmount(KEYS + "rounds",
                           devices * rounds,
                           MOST_MESSAGES,
-                          "messages of all rounds, as each goes to all devices");
+                          "messages of all rounds, because each goes to all devices");
     }
     point.CheckAmount(KEYS + "topics",
                       devices * static_cast<double>(settings.topics.GetNames().size()),
                       MOST_MESSAGES,
-                      "keys of topics, as each goes to all devices");
+                      "keys of topics, because each goes to all devices");
     if (point.GetText(KEYS + "registration") != "provisioned" &&
         point.GetTime(KEYS + "announceInterval").IsZero())
     {
-        point.CheckAmount(KEYS + "devices",
-                          devices * devices,
-                          MOST_MESSAGES,
-                          "messages with keys, as each device's goes to all others without "
-                          "keyVerification.announceInterval or registration: provisioned");
+        point.CheckAmount(
+            KEYS + "devices",
+            devices * devices,
+            MOST_MESSAGES,
+            "key messages, because each device's key goes to all other devices unless you set "
+            "keyVerification.announceInterval or registration: provisioned");
         messages += devices * devices;
     }
     for (const auto& fault : settings.faults)

@@ -163,7 +163,7 @@ MachineEnergy::Read(const ScenarioFields& host)
     if (!machine.idle && idle.has_value() != busy.has_value())
     {
         host.Refuse(idle ? "power.busy" : "power.idle",
-                    std::string(POWER) + ", as the host's profile has no figures of energy");
+                    std::string(POWER) + ", because the host's profile has no energy figures");
     }
     if (idle)
     {

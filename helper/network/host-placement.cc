@@ -36,7 +36,7 @@ ReadHost(ScenarioFields& fields, const ScenarioFields& scenario, const ScenarioP
     if (host.isRole && fields.Find("nodes"))
     {
         fields.Refuse("nodes",
-                      "no nodes for the name of a role; choose another name",
+                      "no nodes for a host that is named after a role; choose another name",
                       fields.GetTexts("nodes").front());
     }
     if (!host.isRole && !fields.Find("nodes"))
@@ -46,7 +46,8 @@ ReadHost(ScenarioFields& fields, const ScenarioFields& scenario, const ScenarioP
             return own.name;
         });
         fields.Refuse("nodes",
-                      "the nodes of this host, as its name is no role (" + ListNames(names) + ")");
+                      "the nodes of this host, because its name is not a role (" +
+                          ListNames(names) + ")");
     }
     if (fields.FindWritten("disk") && !hasLedger)
     {

@@ -43,16 +43,15 @@ WarnOfMixedModes(ScenarioPoint& point,
                            link,
                            prefix + "profile",
                            "without sleepAfter the radio always listens, but the profile has no "
-                           "energy.awake, so its joules leave listening out");
+                           "energy.awake, so its energy omits listening");
     }
     else if (has("sleepAfter") && !has("wakeTime"))
     {
-        PointWarnings::Add(
-            point,
-            link,
-            prefix + "profile",
-            "with sleepAfter but no wakeTime, the radio has the joules of one that sleeps "
-            "and the delay of one that listens");
+        PointWarnings::Add(point,
+                           link,
+                           prefix + "profile",
+                           "with sleepAfter but no wakeTime, the radio has the energy of a "
+                           "sleeping radio but the delay of a listening one");
     }
 }
 
@@ -86,8 +85,7 @@ FillIn(ScenarioPoint& point, ScenarioFields& fields, const std::string& prefix)
     };
     if (name != "none" && isChanged("rate") && isChanged("delay"))
     {
-        fields.Warn(prefix + "profile",
-                    "no effect on rate and delay, as both are written beside it");
+        fields.Warn(prefix + "profile", "no effect on rate and delay, because both are overridden");
     }
     if (fields.FindWritten(prefix + "rate"))
     {

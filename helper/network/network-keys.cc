@@ -55,7 +55,7 @@ DescribeNetwork()
             "Names, globs or roles of the nodes at the site. A node belongs to the first site that "
             "matches.").Required(),
         Structure("network.topology.delays", Shape::OWN,
-            "a symmetric square of times, one row for each site, or one time for all pairs",
+            "a symmetric matrix of times, one row for each site, or one time for all pairs",
             "One-way delays between the sites (topology sites): one time for all pairs of sites, "
             "or a symmetric matrix such as [[0ms, 10ms], [10ms, 0ms]].").OrSingle(Form::TIME)
             .OnlyWith({sites}),

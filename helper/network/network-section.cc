@@ -76,7 +76,8 @@ CheckLinks(const ScenarioPoint& point)
         else if (link.FindText("fidelity") == "packet" && !std::exchange(isAsked, true) &&
                  std::count_if(nodes.begin(), nodes.end(), hasPackets) < 2)
         {
-            link.Warn("fidelity", "no effect, as packets need another node that has them, too");
+            link.Warn("fidelity",
+                      "no effect, because packet level needs a second node at packet level");
         }
     }
 }
@@ -240,7 +241,7 @@ ReadSites(const ScenarioFields& scenario)
         sites.push_back({entry.GetText("name"), entry.GetNodes("nodes")});
         if (!names.insert(sites.back().name).second)
         {
-            entry.Refuse("name", "a name of its own for each site");
+            entry.Refuse("name", "a different name for each site");
         }
     }
     return sites;
@@ -276,7 +277,7 @@ ReadDelays(ScenarioFields& scenario)
                                     DELAYS,
                                     expected,
                                     item.text,
-                                    "the way back takes " + quantity::FormatTime(back));
+                                    "the reverse direction takes " + quantity::FormatTime(back));
             }
             item.text = quantity::FormatTime(*time);
             times.push_back(*time);
@@ -326,7 +327,10 @@ CheckSites(const std::vector<SiteSpec>& sites,
     const std::string key = "network.topology.sites";
     if (sites.empty())
     {
-        throw ScenarioError(location, key, "a list of sites, as the topology's type is sites", "");
+        throw ScenarioError(location,
+                            key,
+                            "a list of sites, because the topology's type is sites",
+                            "");
     }
     if (delays.size() != sites.size())
     {

@@ -52,14 +52,14 @@ CheckSeparable(const ScenarioPoint& scenario)
         RefuseKey(scenario,
                   "faults",
                   "no faults",
-                  "what an outage costs is counted over all nodes in one process",
+                  "the effects of an outage are counted over all nodes in one process",
                   "faults");
     }
     for (const auto& use : scenario.GetOwnParts())
     {
         throw ScenarioError(use.location,
                             use.key,
-                            "no part of your own for a run on several cores",
+                            "no plug-in for a run on several cores",
                             use.name,
                             "its copies in several processes would not share their state");
     }
@@ -69,7 +69,7 @@ CheckSeparable(const ScenarioPoint& scenario)
         RefuseKey(scenario,
                   isGeneral ? "network.fidelity" : "network.links",
                   "the fidelity message",
-                  "partitions exchange whole messages",
+                  "partitions communicate at message level",
                   "packet");
     }
     if (scenario.GetFlag("results.handshakes"))
@@ -151,7 +151,7 @@ Partitioning::DivideBetweenSites(const ScenarioPoint& scenario)
                 RefuseKey(scenario,
                           "network.topology.delays",
                           "a delay between " + sites[b].name + " and " + sites[a].name,
-                          "sites simulate on their own for as long as a message takes",
+                          "the delay is the lookahead, within which sites simulate independently",
                           "0s");
             }
         }
@@ -205,7 +205,7 @@ Partitioning::DivideBetweenBrokers(const ScenarioPoint& scenario)
         RefuseKey(scenario,
                   "network.trunk.delay",
                   "a delay between the brokers",
-                  "they simulate on their own for as long as a message takes");
+                  "the delay is the lookahead, within which they simulate independently");
     }
 }
 

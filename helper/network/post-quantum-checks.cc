@@ -81,8 +81,8 @@ WarnIfReal(const ScenarioPoint& point, const std::string& what)
     if (point.GetText("crypto.execution") == "real")
     {
         point.Warn("crypto.execution",
-                   what + " is modelled all the same, with its real sizes and times: the "
-                          "simulation has no real ML-KEM and ML-DSA");
+                   what + " is modeled anyway, with its real sizes and times: the simulation has "
+                          "no real ML-KEM and ML-DSA");
     }
 }
 

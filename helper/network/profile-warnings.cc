@@ -111,7 +111,7 @@ WarnOfCostsOnSlowHosts(ScenarioPoint& point,
             GetProcessor(host.profile->GetDescription()) != processor)
         {
             auto reason = costs;
-            reason += " hold for the machine on which they were measured (" + processor + "), ";
+            reason += " apply to the machine on which they were measured (" + processor + "), ";
             reason += "and are not slower on " + host.profile->GetName() + "; measure them there, ";
             reason += "or set " + host.fields.GetName("speed");
             reason += ", which scales them and cryptography (1 accepts them as they are)";
@@ -129,7 +129,7 @@ WarnOfDisksOnSlowHosts(ScenarioPoint& point, const std::vector<std::string>& rol
         {
             WarnOfHost(point,
                        host,
-                       "the disk has the times of a server's, and is not slower on " +
+                       "the disk has the timings of a server disk, and is not slower on " +
                            host.profile->GetName() + "; describe it in " +
                            host.fields.GetName("disk"));
         }
@@ -184,12 +184,12 @@ WarnOfServersWithRadio(ScenarioPoint& point)
     }
     if (!names.empty())
     {
-        PointWarnings::Add(point,
-                           point,
-                           point.FindWritten("network.link.profile") ? "network.link.profile"
-                                                                     : "network.link",
-                           "servers get this radio too (" + names + "); to give them a wire, add " +
-                               "{ nodes: [" + globs + "], profile: none } to network.links");
+        PointWarnings::Add(
+            point,
+            point,
+            point.FindWritten("network.link.profile") ? "network.link.profile" : "network.link",
+            "servers get this radio too (" + names + "); to give them a wired link, add " +
+                "{ nodes: [" + globs + "], profile: none } to network.links");
     }
 }
 

@@ -69,7 +69,7 @@ CheckProviders(const ScenarioPoint& point, const Offers& offers, bool hasGateway
         if (const auto& storage = entry.GetText("storage");
             storage != "none" && !point.Has("storage." + storage))
         {
-            entry.Refuse("storage", "the section storage." + storage + " beside it");
+            entry.Refuse("storage", "the section storage." + storage + " as well");
         }
         if (!entry.Find("asks"))
         {
@@ -82,13 +82,13 @@ CheckProviders(const ScenarioPoint& point, const Offers& offers, bool hasGateway
         if (hasGateways && entry.GetFlag("useGateway"))
         {
             entry.Refuse("asks",
-                         "useGateway: false besides",
+                         "useGateway: false as well",
                          {},
-                         "gateways only ask for applications");
+                         "gateways request services only for applications");
         }
         if (const auto way = FindCircle(offers, entry.GetText("asks"), seen); !way.empty())
         {
-            entry.Refuse("asks", "services that do not ask in a circle", way);
+            entry.Refuse("asks", "services that do not request each other in a cycle", way);
         }
     }
 }
@@ -115,7 +115,7 @@ CheckData(const ScenarioPoint& point, const Offers& offers, bool hasGateways)
             entry.Refuse("data",
                          "ledger, or useGateway: false for the applications and their providers",
                          {},
-                         "who is behind a gateway does not reach the stores");
+                         "nodes behind a gateway cannot reach the storage");
         }
     }
 }
@@ -135,13 +135,13 @@ CheckGatewayProtocol(ScenarioPoint& point)
     }
     if (point.GetText(key) == "sscp" && point.GetText("keyVerification.protocol") != "sscp")
     {
-        point.Refuse(key, "mqtt or mtp, as keyVerification.protocol is mtp");
+        point.Refuse(key, "mqtt or mtp, because keyVerification.protocol is mtp");
     }
     if (point.Has("keyLedger"))
     {
-        point.Refuse(
-            key,
-            "mqtt, as keys are verified by the ledger, which those behind gateways cannot ask");
+        point.Refuse(key,
+                     "mqtt, because keys are verified by the ledger, which nodes behind gateways "
+                     "cannot query");
     }
     CheckHosts(
         point.Get<NetworkSettings>().hosts,
@@ -309,7 +309,7 @@ CheckConsortia(const ScenarioFields& scenario,
                 std::none_of(organizations.begin(), organizations.end(), reaches))
             {
                 entry.Refuse(field,
-                             "an organisation on a channel with a device that offers " + service,
+                             "an organization on a channel with a device that offers " + service,
                              one.name);
             }
         }

@@ -83,7 +83,7 @@ DescribePlatform()
             "names of services, without slashes, such as [light, lock]",
             "Names of the services that each device offers, or a single name.").Required(),
         Structure("platform.providers[].organizations", Shape::NAMES,
-            "names of organisations such as [Org1, Org2]",
+            "names of organizations such as [Org1, Org2]",
             "Organizations in which each device offers its services, with one identity per "
             "organization. Default: one organization per device, assigned round-robin.").Optional(),
         Attribute("platform.providers[].computeTime", "TimedAction", "ComputeTime")

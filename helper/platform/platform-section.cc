@@ -53,7 +53,7 @@ CheckOrganization(const ScenarioFields& entry,
     });
     if (!name.empty() && !IsAmong(name, known))
     {
-        entry.Refuse(field, "organisations of fabric: " + ListNames(known), name);
+        entry.Refuse(field, "organizations of fabric: " + ListNames(known), name);
     }
 }
 

@@ -165,7 +165,7 @@ SharedNetwork::SharedNetwork(const ScenarioPoint& said,
                   (!traces.pcap.GetGlobs().empty() && !HasFidelity(scenario, "packet"))))
     {
         throw std::invalid_argument(
-            "network.fidelity: expected packet, as packets are to be recorded");
+            "network.fidelity: expected packet, which is needed to record packets");
     }
     const auto setLink = [this](bool isUp) {
         return [this, isUp](const NodeFault& fault) {

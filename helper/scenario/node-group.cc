@@ -55,7 +55,7 @@ NodeGroup::Read(ScenarioFields& entry)
     {
         if (entry.FindWritten("arrivals") && arrivals != "recorded")
         {
-            entry.Refuse("arrivals", "recorded, as times names a file");
+            entry.Refuse("arrivals", "recorded, because times names a file");
         }
         entry.Set("arrivals", "recorded");
         times =
@@ -63,7 +63,7 @@ NodeGroup::Read(ScenarioFields& entry)
     }
     else if (arrivals == "recorded")
     {
-        entry.Refuse("times", "a text");
+        entry.Refuse("times", "a string");
     }
     else if (arrivals == "periodic" && entry.GetTime("jitter") > entry.GetTime("interval"))
     {

@@ -48,7 +48,7 @@ OwnParts::Get(const OwnPartUse& use)
                             use.key,
                             "a " + use.kind + " that this program has registered",
                             use.name,
-                            "parts in Python run by `iot-ledger run` and iotledger.run");
+                            "Python plug-ins need `iot-ledger run` or iotledger.run");
     }
     return found->second;
 }

@@ -73,7 +73,7 @@ RunLength::WarnOfLimit(ScenarioPoint& point)
         {
             length.Warn(point,
                         key,
-                        "the run ends before, at timeLimit: " + point.GetText("timeLimit"));
+                        "the run ends earlier, at timeLimit: " + point.GetText("timeLimit"));
         }
     }
 }

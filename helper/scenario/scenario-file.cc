@@ -47,7 +47,7 @@ Include(ScenarioValue& scenario, size_t level)
     {
         RefuseValue(name,
                     "include",
-                    name.IsScalar() ? "no circle of files" : "the name of one file");
+                    name.IsScalar() ? "no cycle of included files" : "the name of one file");
     }
     scenario.Erase("include");
     const fs::path path = fs::path(name.location.file).parent_path() / name.text;

@@ -98,7 +98,7 @@ DescribeForm(ScenarioForm form)
     case ScenarioForm::QUEUE:
         return "a queue length above 0 such as 100p (packets) or 64KB";
     default:
-        return "a text";
+        return "a string";
     }
 }
 

@@ -167,7 +167,7 @@ ScenarioSchema::Get(const std::string& name)
     const ScenarioKey* key = Find(name);
     if (!key)
     {
-        throw std::logic_error(name + " is no key of a scenario");
+        throw std::logic_error(name + " is not a scenario key");
     }
     return *key;
 }

@@ -383,7 +383,7 @@ struct EffectCheck
         }
         if (key.GetShape() == ScenarioShape::FREE && !HasOwnPart(map, field))
         {
-            map.Warn(field, "no effect without a part of your own beside it");
+            map.Warn(field, "no effect without a plug-in");
         }
         else if (const auto reason = ExplainNoEffect(key, map.GetValue(), assumed); !reason.empty())
         {

@@ -46,8 +46,7 @@ Section::Get(const std::string& name)
     }
     if (loaded.count(name) == 0 && !OpenLibrary())
     {
-        throw std::runtime_error(std::string("the library of ledgers cannot be loaded: ") +
-                                 dlerror());
+        throw std::runtime_error(std::string("the ledger library cannot be loaded: ") + dlerror());
     }
     return *loaded.at(name);
 }

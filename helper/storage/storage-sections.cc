@@ -73,8 +73,9 @@ class QueueSection : public Section
         checkAtMost("storage.queue.minInsyncReplicas", "storage.queue.replicas");
         if (point.GetTime("storage.queue.sessionTimeout") > Minutes(30))
         {
-            point.Refuse("storage.queue.sessionTimeout",
-                         "at most 30min, as brokers allow (group.max.session.timeout.ms)");
+            point.Refuse(
+                "storage.queue.sessionTimeout",
+                "at most 30min, the maximum that brokers allow (group.max.session.timeout.ms)");
         }
         WarnIfUnused(point, "queue");
     }

@@ -41,21 +41,23 @@ Disk::GetTypeId()
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&Disk::m_syncCost),
                           MakeTimeChecker(Time(0)))
-            .AddAttribute("BlockSize",
-                          "Bytes that the file system writes at least, and in multiples of which a "
-                          "sync writes: ext4's block (Linux, Documentation/filesystems/ext4/"
-                          "blocks.rst). SyncLatency has the time of what is written more.",
-                          UintegerValue(4096),
-                          MakeUintegerAccessor(&Disk::m_blockSize),
-                          MakeUintegerChecker<uint32_t>(1))
-            .AddAttribute("JournalBlocks",
-                          "Blocks that the file system writes at each sync beside the data: ext4's "
-                          "journal has the transaction's descriptor, the file's inode and the "
-                          "commit record (Linux, Documentation/filesystems/ext4/journal.rst). "
-                          "Likewise.",
-                          UintegerValue(3),
-                          MakeUintegerAccessor(&Disk::m_journalBlocks),
-                          MakeUintegerChecker<uint32_t>())
+            .AddAttribute(
+                "BlockSize",
+                "Bytes that the file system writes at least, and in multiples of which a sync "
+                "writes: ext4's block (Linux, Documentation/filesystems/ext4/blocks.rst). "
+                "SyncLatency includes the time for the extra bytes.",
+                UintegerValue(4096),
+                MakeUintegerAccessor(&Disk::m_blockSize),
+                MakeUintegerChecker<uint32_t>(1))
+            .AddAttribute(
+                "JournalBlocks",
+                "Blocks that the file system writes at each sync in addition to the data: ext4's "
+                "journal has the transaction's descriptor, the file's inode and the commit record "
+                "(Linux, Documentation/filesystems/ext4/journal.rst). SyncLatency includes their "
+                "time.",
+                UintegerValue(3),
+                MakeUintegerAccessor(&Disk::m_journalBlocks),
+                MakeUintegerChecker<uint32_t>())
             .AddAttribute("WriteBandwidth",
                           "Transfer rate of synchronous writes. Default: measured on a cloud "
                           "virtual machine, where appending 700 KB with fsync takes 1.15 ms.",

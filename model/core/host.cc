@@ -39,25 +39,26 @@ Host::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<Host>()
             .AddAttribute("Cores",
-                          "Number of CPU cores; it cannot change once work has been submitted. The "
-                          "maximum is that of Linux (arch/x86/Kconfig, NR_CPUS).",
+                          "Number of CPU cores. In C++, it cannot change once work has been "
+                          "submitted. The maximum is that of Linux (arch/x86/Kconfig, NR_CPUS).",
                           UintegerValue(1),
                           MakeUintegerAccessor(&Host::SetCores, &Host::GetCores),
                           MakeUintegerChecker<uint32_t>(1, 8192))
-            .AddAttribute("Speed",
-                          "Speed of each core, greater than 0, relative to the machine on which "
-                          "the CPU times were measured (that of the crypto profile). At speed 2, a "
-                          "task takes half as long. A change applies to work submitted afterward.",
-                          DoubleValue(1.0),
-                          MakeDoubleAccessor(&Host::m_speed),
-                          MakeDoubleChecker<double>(1e-6, 1e6))
-            .AddAttribute("Scheduling",
-                          "How processes share the cores: fifo (tasks in order of submission) or "
-                          "fair (equal core-time for each that has work); fixed once the host has "
-                          "a process.",
-                          StringValue("fifo"),
-                          MakeStringAccessor(&Host::SetScheduling, &Host::GetScheduling),
-                          MakeStringChecker())
+            .AddAttribute(
+                "Speed",
+                "Speed of each core, greater than 0, relative to the machine on which the CPU "
+                "times were measured (that of the crypto profile). At speed 2, a task takes half "
+                "as long. In C++, a change applies to work submitted afterward.",
+                DoubleValue(1.0),
+                MakeDoubleAccessor(&Host::m_speed),
+                MakeDoubleChecker<double>(1e-6, 1e6))
+            .AddAttribute(
+                "Scheduling",
+                "How processes share the cores: fifo (tasks in order of submission) or fair (equal "
+                "CPU time for each that has work); fixed once the host has a process.",
+                StringValue("fifo"),
+                MakeStringAccessor(&Host::SetScheduling, &Host::GetScheduling),
+                MakeStringChecker())
             .AddAttribute("Slice",
                           "Longest run on a core while another process waits: of a task with "
                           "fair scheduling, of garbage collection with any. Linux's "
@@ -67,9 +68,9 @@ Host::GetTypeId()
                           MakeTimeAccessor(&Host::m_slice),
                           MakeTimeChecker(MicroSeconds(1)))
             .AddAttribute("SleeperCredit",
-                          "Core-time by which a process that wakes may be ahead of those that "
-                          "run; fair scheduling only. Linux's is half the latency of 12 ms on two "
-                          "cores (kernel/sched/fair.c).",
+                          "CPU time by which a process that wakes may be ahead of those that run; "
+                          "fair scheduling only. Linux's is half the latency of 12 ms on two cores "
+                          "(kernel/sched/fair.c).",
                           TimeValue(MilliSeconds(6)),
                           MakeTimeAccessor(&Host::m_sleeperCredit),
                           MakeTimeChecker(Time(0)))

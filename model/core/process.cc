@@ -70,8 +70,8 @@ Process::GetTypeId()
                           MakeUintegerAccessor(&Process::SetNiceness),
                           MakeUintegerChecker<uint32_t>(0, NICE_WEIGHTS.size() - 1))
             .AddAttribute("WakeUpCost",
-                          "Core-time, on a core of speed 1, that the task which wakes a sleeping "
-                          "process takes more.",
+                          "Additional CPU time, on a core of speed 1, of the task that wakes a "
+                          "sleeping process.",
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&Process::SetWakeUpCost),
                           MakeTimeChecker(Time(0)))
@@ -82,8 +82,8 @@ Process::GetTypeId()
                           MakeDoubleAccessor(&Process::SetBusyWakeUpShare),
                           MakeDoubleChecker<double>(0, 1))
             .AddAttribute("ColdCost",
-                          "Core-time, on a core of speed 1, that the task takes more beside when "
-                          "the process slept for longer than ColdAfter.",
+                          "Further CPU time of that task, on a core of speed 1, if the process "
+                          "slept for longer than ColdAfter.",
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&Process::SetColdCost),
                           MakeTimeChecker(Time(0)))
@@ -93,35 +93,34 @@ Process::GetTypeId()
                           MakeTimeAccessor(&Process::SetColdAfter),
                           MakeTimeChecker(Time(0)))
             .AddAttribute("SleepCost",
-                          "Core-time, on a core of speed 1, that a process uses after its last "
-                          "task before it sleeps, unless another process waits for the "
-                          "core.",
+                          "CPU time, on a core of speed 1, that a process uses after its last task "
+                          "before it sleeps, unless another process waits for the core.",
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&Process::SetSleepCost),
                           MakeTimeChecker(Time(0)))
             .AddAttribute("Variation",
-                          "Factor of each task's duration, at least 0, drawn anew for "
-                          "each millisecond of it; null: 1.",
+                          "Factor of each task's duration, at least 0, drawn again for each "
+                          "millisecond of it; null: 1.",
                           PointerValue(),
                           MakePointerAccessor(&Process::m_variation),
                           MakePointerChecker<RandomVariableStream>())
             .AddAttribute("CollectionInterval",
-                          "Core-time [s] of tasks, on a core of speed 1, from one garbage "
+                          "CPU time [s] of tasks, on a core of speed 1, from one garbage "
                           "collection to the next, greater than 0; null: none is needed.",
                           PointerValue(),
                           MakePointerAccessor(&Process::SetCollectionInterval),
                           MakePointerChecker<RandomVariableStream>())
             .AddAttribute("CollectionCost",
-                          "Core-time of a garbage collection on a core of speed 1.",
+                          "CPU time of a garbage collection on a core of speed 1.",
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&Process::SetCollectionCost),
                           MakeTimeChecker(Time(0)))
-            .AddAttribute("AssistRatio",
-                          "Core-time that a task gives to a garbage collection under way, "
-                          "relative to its own.",
-                          DoubleValue(2),
-                          MakeDoubleAccessor(&Process::SetAssistRatio),
-                          MakeDoubleChecker<double>(0));
+            .AddAttribute(
+                "AssistRatio",
+                "CPU time that a task gives to a running garbage collection, relative to its own.",
+                DoubleValue(2),
+                MakeDoubleAccessor(&Process::SetAssistRatio),
+                MakeDoubleChecker<double>(0));
     return tid;
 }
 

@@ -247,7 +247,7 @@ ProfileValue::GetText() const
 {
     if (value.text.empty())
     {
-        Refuse("a text");
+        Refuse("a string");
     }
     return value.text;
 }

@@ -160,7 +160,7 @@ MqttBroker::GetTypeId()
             .AddAttribute("Mosquitto",
                           "The release of mosquitto, 2.0.11 to 2.0.22, that this broker does as "
                           "where they differ. Before 2.0.13 each acknowledgement lets up to "
-                          "MaxInflightMessages more go, however many are under way, and these "
+                          "MaxInflightMessages more go, however many are in flight, and these "
                           "count as queued, too; before 2.0.21 silent clients are looked for each "
                           "6 s. Default: Debian 12's, with which this broker is compared.",
                           StringValue("2.0.11"),
@@ -181,13 +181,13 @@ MqttBroker::GetTypeId()
                           UintegerValue(0),
                           MakeUintegerAccessor(&MqttBroker::m_maxPacketSize),
                           MakeUintegerChecker<uint32_t>())
-            .AddAttribute("ReceiveMaximum",
-                          "Messages of QoS 2 that a client of version 5.0 may have under way "
-                          "to the broker (MQTT 5.0, 3.2.2.3.3). Default: mosquitto 2.0, "
-                          "max_inflight_messages.",
-                          UintegerValue(20),
-                          MakeUintegerAccessor(&MqttBroker::m_receiveMaximum),
-                          MakeUintegerChecker<uint16_t>(1))
+            .AddAttribute(
+                "ReceiveMaximum",
+                "Messages of QoS 2 that a client of version 5.0 may have in flight to the broker "
+                "(MQTT 5.0, 3.2.2.3.3). Default: mosquitto 2.0, max_inflight_messages.",
+                UintegerValue(20),
+                MakeUintegerAccessor(&MqttBroker::m_receiveMaximum),
+                MakeUintegerChecker<uint16_t>(1))
             .AddAttribute("MaxTopicAlias",
                           "Topic aliases that a client may set up (MQTT 5.0, 3.2.2.3.8). "
                           "Default: mosquitto 2.0, max_topic_alias.",

@@ -430,12 +430,12 @@ MqttClient::AddConnection(TypeId tid)
                       StringValue(),
                       MakeStringAccessor(&MqttClient::m_userName),
                       MakeStringChecker())
-        .AddAttribute("Password",
-                      "The password (MQTT 5.0, 3.1.3.6); empty: none. MQTT 3.1.1 wants a UserName "
-                      "beside it.",
-                      StringValue(),
-                      MakeStringAccessor(&MqttClient::m_password),
-                      MakeStringChecker())
+        .AddAttribute(
+            "Password",
+            "The password (MQTT 5.0, 3.1.3.6); empty: none. MQTT 3.1.1 also needs a UserName.",
+            StringValue(),
+            MakeStringAccessor(&MqttClient::m_password),
+            MakeStringChecker())
         .AddAttribute("CleanStart",
                       "Whether the first connection starts a new session (MQTT 5.0, 3.1.2.4); in "
                       "MQTT 3.1.1 (Clean Session) also whether sessions end with their connection.",
@@ -562,7 +562,7 @@ MqttClient::AddTraces(TypeId tid)
                         MakeTraceSourceAccessor(&MqttClient::m_droppedTrace),
                         "ns3::iotledger::MqttClient::DroppedTracedCallback")
         .AddTraceSource("Discarded",
-                        "A received message of QoS 2 is given up before its PUBREL.",
+                        "A received message of QoS 2 is abandoned before its PUBREL.",
                         MakeTraceSourceAccessor(&MqttClient::m_discardedTrace),
                         "ns3::iotledger::MqttClient::DiscardedTracedCallback");
 }

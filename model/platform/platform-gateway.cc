@@ -52,7 +52,7 @@ PlatformGateway::GetTypeId()
                           MakeTimeAccessor(&PlatformGateway::m_batchTimeout),
                           MakeTimeChecker(Time()))
             .AddAttribute("MaxCalls",
-                          "Most calls of the ledger under way; 0: any number",
+                          "Maximum number of concurrent ledger calls; 0: no limit",
                           UintegerValue(0),
                           MakeUintegerAccessor(&PlatformGateway::m_maxCalls),
                           MakeUintegerChecker<uint32_t>())

@@ -195,12 +195,12 @@ def test_runs_are_kept_for_other_cores_but_not_for_none(tmp_path):
 
 
 @pytest.mark.parametrize("cut, setting, key, why", [
-    ("sites", "network.fidelity=packet", "network.fidelity", "exchange whole messages"),
-    ("sites", "network.links=[{nodes: broker, fidelity: packet}]", "network.links", "exchange whole messages"),
+    ("sites", "network.fidelity=packet", "network.fidelity", "communicate at message level"),
+    ("sites", "network.links=[{nodes: broker, fidelity: packet}]", "network.links", "communicate at message level"),
     ("sites", "network.topology.delays=[[0s,0s,1s],[0s,0s,1s],[1s,1s,0s]]", "network.topology.delays",
      "between cloud and north"),
     ("sites", "network.link.profile=lte-m", "network.link", "whether a radio"),
-    ("sites", "faults=[{type: crash, node: broker, at: 2s}]", "faults", "what an outage costs"),
+    ("sites", "faults=[{type: crash, node: broker, at: 2s}]", "faults", "the effects of an outage"),
     ("sites", "hosts.publisher.shared=true", "hosts.publisher.shared", "share a machine"),
     ("bridges", "network.trunk.delay=0s", "network.trunk.delay", "a delay between the brokers"),
     ("bridges", "network.topology.type=tree", "network.topology.type", "share the trunks"),

@@ -59,7 +59,7 @@ def test_only_a_written_time_limit_cuts_a_duration_off_and_that_is_announced(key
     assert _core.Scenario.parse(free.to_yaml(), "f.yaml").to_yaml() == free.to_yaml()
 
     warning, = _core.Scenario.parse(f"{THREE_DAYS[key]}\ntimeLimit: 24h", "f.yaml").warnings
-    assert warning.endswith(f"{key}: the run ends before, at timeLimit: 86400s")
+    assert warning.endswith(f"{key}: the run ends earlier, at timeLimit: 86400s")
 
 
 def test_a_replayed_recording_is_a_duration(tmp_path):
@@ -79,7 +79,7 @@ def test_each_point_of_a_sweep_has_its_time_also_when_the_sweep_is_read_back():
     for own in (scenario, _core.Scenario.parse(scenario.to_yaml(), "f.yaml")):
         assert limit_of(own.at_point({"traffic.duration": "3d"})) > 3 * DAY and not own.warnings
     assert _core.Scenario.parse(text + "timeLimit: 1d", "f.yaml").warnings == [
-        "f.yaml:2: traffic.duration: the run ends before, at timeLimit: 86400s"]
+        "f.yaml:2: traffic.duration: the run ends earlier, at timeLimit: 86400s"]
 
 
 def test_a_month_of_daily_readings_is_simulated_in_full_into_a_small_table():

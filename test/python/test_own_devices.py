@@ -301,7 +301,7 @@ def test_what_devices_record_is_in_the_summary():
 
 @pytest.mark.parametrize("devices, words", [
     ({"meter2": {}}, "devices: expected a group's name"),
-    ({"brokers": {}}, r"does not begin as those of other nodes do \(broker\*\)"),
+    ({"brokers": {}}, r"does not begin like the names of other nodes \(broker\*\)"),
     ({"duraton": "1s", "meter": {}}, "did you mean 'duration'"),
     ({"meter": {"cout": 2}}, "did you mean 'count'"),
     ({"meter": {"program": "meter"}}, "devices.meter.program: expected MODULE:NAME"),

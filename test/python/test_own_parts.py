@@ -291,5 +291,4 @@ def test_the_twin_of_a_list_of_faults_gives_the_same_tables(fidelity):
 def test_parameters_without_a_part_are_warned_of():
     scenario = il.Scenario.of(keys({"type": "quorum", "parameters": {"witnesses": 3}}))
 
-    assert scenario.warnings == ["dict:1: keyVerification.verification.parameters: no effect without a part of your "
-                                 "own beside it"]
+    assert scenario.warnings == ["dict:1: keyVerification.verification.parameters: no effect without a plug-in"]

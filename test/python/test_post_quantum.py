@@ -150,11 +150,11 @@ def test_real_execution_says_what_is_modelled():
     settings = tls("x25519-ml-kem-768", "ml-dsa-44")
     real = il.run(scenario(SENSOR, {**settings, "crypto.execution": "real"}))
     (warning,) = real.manifest["warnings"]
-    assert "crypto.execution: TLS with x25519-ml-kem-768 is modelled all the same" in warning
+    assert "crypto.execution: TLS with x25519-ml-kem-768 is modeled anyway" in warning
     assert real.handshakes.equals(il.run(scenario(SENSOR, settings)).handshakes)
     real = il.run(scenario(DEVICES, {"crypto": {"keyType": "ml-kem-768", "execution": "real"}}))
     (warning,) = real.manifest["warnings"]
-    assert "crypto.execution: ml-kem-768 is modelled all the same" in warning
+    assert "crypto.execution: ml-kem-768 is modeled anyway" in warning
 
 
 @pytest.mark.parametrize("text, said", [

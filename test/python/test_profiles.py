@@ -56,7 +56,7 @@ def test_measured_public_key_times_of_a_board_have_one_source(board, source):
                                    {"hosts": {"edge": {"nodes": "broker2", "profile": "esp32"}}}])
 def test_a_broker_on_a_board_is_warned_of_the_costs_of_a_server(hosts):
     (warning,) = warnings_of(TRAFFIC, mqtt={"profile": "mosquitto", "bridgedBrokers": 2}, **hosts)
-    assert re.search(r"mqtt.profile hold for the machine on which they were measured \(AMD EPYC\).*"
+    assert re.search(r"mqtt.profile apply to the machine on which they were measured \(AMD EPYC\).*"
                      r"set hosts.(broker|edge).speed", warning)
     assert not warnings_of(TRAFFIC, mqtt={"bridgedBrokers": 2}, **hosts)  # the board's sockets set these costs
 
@@ -114,7 +114,8 @@ def test_a_camera_does_not_run_on_the_host_of_the_certificate_authorities():
      ["peer2.org1"])])
 def test_servers_with_a_radio_are_named_with_the_line_that_gives_them_a_wire(link, scenario, links, servers):
     (warning,) = warnings_of(scenario, network={"link": link, "links": links})
-    names, cure = re.search(r"servers get this radio too \((.*)\); to give them a wire, add (.*) to network.links",
+    names, cure = re.search(r"servers get this radio too \((.*)\); to give them a wired link, add (.*) to "
+                            r"network.links",
                             warning).groups()
     assert sorted(name.split()[0] for name in names.split(", ")) == servers
     assert not warnings_of(scenario, network={"link": link, "links": [*links, yaml.safe_load(cure)]})
@@ -138,12 +139,12 @@ def test_a_shipped_link_has_the_delay_and_the_energy_of_one_mode(path):
 
 def test_a_link_that_mixes_listening_and_sleeping_is_warned_of(tmp_path):
     (warning,) = warnings_of(TRAFFIC, network={"link": {"profile": "wifi", "sleepAfter": "50ms"}})
-    assert "the joules of one that sleeps and the delay of one that listens" in warning
+    assert "the energy of a sleeping radio but the delay of a listening one" in warning
     own = read("links/802.15.4")
     del own["energy"]["awake"]
     (tmp_path / "own.yaml").write_text(yaml.safe_dump(own))
     (warning,) = warnings_of(TRAFFIC, network={"links": [{"nodes": "broker", "profile": str(tmp_path / "own.yaml")}]})
-    assert "its joules leave listening out" in warning
+    assert "its energy omits listening" in warning
 
 
 @pytest.mark.parametrize("name", ["parrot", "platform-gateway", "platform-secured", "verification-strategies"])

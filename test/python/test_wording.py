@@ -1,9 +1,10 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The manual and the help texts use the standard terms of the field, which readers know and search for."""
+"""The manual, help texts and messages use the standard terms of the field, which readers know and search for."""
 
 import argparse
+import ast
 import inspect
 import re
 from pathlib import Path
@@ -41,7 +42,15 @@ GLOSSARY = {
     r"what (JSON|YAML) can say": "JSON-serializable",
     r"for good": "permanently",
     r"core-time": "CPU time",
+    r"organis(ation|ational)s?(?!\(s\))": "organization",  # an error of Fabric's has "organisation(s)"
+    r"nothing worked": "no operation succeeded",
+    r"expected a text|list of texts": "string",
+    r"goes on (from there|with the)": "resume, continue",
 }
+# Strings that programs may rely on: cells of result tables, and the detail of events.
+DATA = {"analysis/iotledger/reproduce/fabric_rules.py", "connected anew", "2000 beside 10 connections",
+        "delivers blocks with a changed transaction, signed anew", "block size beside its envelopes", " under way"}
+CPP_TOKEN = re.compile(r"""//[^\n]*|/\*.*?\*/|'(?:\\.|[^'\\\n])'|((?:"(?:\\.|[^"\\\n])*"\s*)+)""", re.DOTALL)
 
 
 def paraphrases(text):
@@ -77,13 +86,40 @@ def docstrings():
                     yield f"{name}.{called}", inspect.getdoc(member) or ""
 
 
+def strings_in(path):
+    """The string literals of a source file, without docstrings. Adjacent literals count as one."""
+    text = path.read_text(encoding="utf-8")
+    if path.suffix != ".py":
+        return ["".join(re.findall(r'"((?:\\.|[^"\\])*)"', found)) for found in CPP_TOKEN.findall(text) if found]
+    nodes = list(ast.walk(ast.parse(text)))
+    docstrings = {id(node.value) for node in nodes if isinstance(node, ast.Expr)}
+    return [node.value for node in nodes
+            if isinstance(node, ast.Constant) and isinstance(node.value, str) and id(node) not in docstrings]
+
+
+def messages():
+    """Errors, warnings, what commands print, the report's texts, and the help of attributes."""
+    for top in ("analysis", "bindings", "helper", "model", "utils"):
+        for path in sorted((ROOT / top).rglob("*.*")):
+            name = str(path.relative_to(ROOT))
+            if path.suffix in (".py", ".cc", ".h") and name not in DATA:
+                yield name, " | ".join(text for text in strings_in(path) if " " in text.strip() and text not in DATA)
+
+
+def test_strings_are_found_across_lines_but_not_in_comments(tmp_path):
+    (tmp_path / "a.cc").write_text('// "no"\nFail(\'"\', "made "\n     "anew"); /* "no" */')
+    (tmp_path / "a.py").write_text('"""No."""\nfail("made "  # "no"\n     "anew")')
+
+    assert strings_in(tmp_path / "a.cc") == strings_in(tmp_path / "a.py") == ["made anew"]
+
+
 def test_paraphrases_are_found_across_lines_but_not_in_code_or_names():
     assert paraphrases("The Fullest core keeps a lasting\n    session.") == [
         "'Fullest': write busiest, utilization", "'lasting session': write persistent"]
     assert paraphrases("Besides ``a lasting session``, we recommend --least VALUE and traffic.patience.") == []
 
 
-@pytest.mark.parametrize("texts", [pages, commands, docstrings])
+@pytest.mark.parametrize("texts", [pages, commands, docstrings, messages])
 def test_no_text_has_a_paraphrase_of_the_glossary(texts):
     read = dict(texts())
 

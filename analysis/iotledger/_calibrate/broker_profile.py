@@ -17,7 +17,7 @@ HEAD = """\
 #   brought to what a broker takes that is full.
 # isolated: each packet finds the broker asleep; to wake up costs more than the work.
 # A broker's costs matter when it is busy, so these are the ones that a simulated broker takes;
-# what waking up adds to the delay of a message is small beside any network's.
+# what waking up adds to the delay of a message is small compared with any network delay.
 """
 
 

@@ -34,7 +34,7 @@ ReadInputFile(const std::string& path, std::size_t largest, InputKind kind)
     const bool exists = type != fs::file_type::not_found && type != fs::file_type::none;
     if (exists && type != fs::file_type::regular && kind == InputKind::FILE)
     {
-        throw std::invalid_argument("it is no regular file");
+        throw std::invalid_argument("it is not a regular file");
     }
     std::ifstream stream(path, std::ios::binary);
     if (!stream)

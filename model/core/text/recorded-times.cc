@@ -684,7 +684,9 @@ class TimesReader
         const auto exponent = cell.find_first_of("eE");
         if (m_isClock && exponent != std::string_view::npos && exponent < 10)
         {
-            Refuse(m_first, cell, "a spreadsheet has rounded it: let it show all digits and save");
+            Refuse(m_first,
+                   cell,
+                   "a spreadsheet has rounded it: display all digits, and save again");
         }
         m_isClock = m_isClock || m_isDate;
         m_start = m_isClock ? Parse(cell).value_or(0) : 0;

@@ -101,7 +101,7 @@ class TreeBuilder : public YAML::EventHandler
     {
         auto value = ScenarioValue::MakeScalar(text);
         value.location = GetLocation(mark);
-        Require(text.size() <= MAX_TEXT, value.location, "texts of at most 4096 bytes");
+        Require(text.size() <= MAX_TEXT, value.location, "strings of at most 4096 bytes");
         WatchCommas(value, static_cast<std::size_t>(mark.pos));
         Add(std::move(value), anchor);
     }

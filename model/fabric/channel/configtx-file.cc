@@ -94,12 +94,12 @@ ReadOrganizations(const ConfigtxSection& section)
     {
         if (organizations[i].name == organizations[i - 1].name)
         {
-            section.Refuse("Organizations", "each organisation once");
+            section.Refuse("Organizations", "each organization once");
         }
     }
     if (organizations.empty())
     {
-        section.Refuse("Organizations", "at least one organisation");
+        section.Refuse("Organizations", "at least one organization");
     }
     return organizations;
 }
@@ -184,7 +184,7 @@ ReadOrderer(const ConfigtxSection& profile, ChannelConfig& config)
     if (const auto type = section.GetText("OrdererType"); type != RAFT)
     {
         section.Refuse("OrdererType",
-                       type == "BFT" ? RAFT + " (BFT is not modelled yet)"
+                       type == "BFT" ? RAFT + " (BFT is not modeled yet)"
                                      : RAFT + ", which replaces solo and kafka from Fabric 2 on");
     }
     config.ordererPolicies =
@@ -308,10 +308,10 @@ class Profiles
                 return application && application->kind != ScenarioValue::Kind::NOTHING;
             });
             section.Refuse("Application",
-                           others.empty() ? "the organisations of a channel here (no profile of "
-                                            "this file has an Application, so it describes no "
-                                            "channel)"
-                                          : "a profile with this section: " + ListNames(others));
+                           others.empty()
+                               ? "the organizations of a channel here (no profile of this file has "
+                                 "an Application, so it describes no channel)"
+                               : "a profile with this section: " + ListNames(others));
         }
         return profile;
     }

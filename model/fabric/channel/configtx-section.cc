@@ -164,7 +164,7 @@ ConfigtxSection::GetText(const std::string& key) const
     const auto& value = Get(key);
     if (!value.IsScalar() || value.text.empty())
     {
-        Refuse(key, "a text");
+        Refuse(key, "a string");
     }
     return value.text;
 }

@@ -116,7 +116,7 @@ FabricPeerCosts::GetTypeId()
             MicroSeconds(60));
         AddCostAttribute<&Costs::validateBlock>(id,
                                                 "ValidateBlock",
-                                                "Validating a block, beside its transactions",
+                                                "Validating a block, without its transactions",
                                                 MicroSeconds(1200),
                                                 CostSource::MEASURED);
         AddCostAttribute<&Costs::validateTransaction>(

@@ -95,7 +95,7 @@ ObjectStoreNode::AddTable(TypeId tid)
                       MakeUintegerChecker<uint32_t>(1))
         .AddAttribute("AnswerTimeout",
                       "Longest wait for an answer about the table; if nothing at all comes, the "
-                      "connection is given up (go-libp2p-kad-dht, dhtReadMessageTimeout)",
+                      "connection is closed (go-libp2p-kad-dht, dhtReadMessageTimeout)",
                       TimeValue(Seconds(10)),
                       MakeTimeAccessor(&ObjectStoreNode::m_answerTimeout),
                       MakeTimeChecker(MilliSeconds(1)))

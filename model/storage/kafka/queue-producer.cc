@@ -130,7 +130,7 @@ QueueProducer::AddDelivery(TypeId tid)
                       MakeTimeAccessor(&QueueProducer::m_requestTimeout),
                       MakeTimeChecker(MilliSeconds(1)))
         .AddAttribute("DeliveryTimeout",
-                      "After this time a record is given up [s]; Kafka 3.9, delivery.timeout.ms",
+                      "Timeout for delivering a record [s]; Kafka 3.9, delivery.timeout.ms",
                       TimeValue(Minutes(2)),
                       MakeTimeAccessor(&QueueProducer::m_deliveryTimeout),
                       MakeTimeChecker(MilliSeconds(1)));
@@ -149,7 +149,7 @@ QueueProducer::AddTraces(TypeId tid)
                         MakeTraceSourceAccessor(&QueueProducer::m_acknowledged),
                         "ns3::iotledger::QueueProducer::AcknowledgedTracedCallback")
         .AddTraceSource("Failed",
-                        "A record is given up",
+                        "A record is abandoned",
                         MakeTraceSourceAccessor(&QueueProducer::m_failed),
                         "ns3::iotledger::QueueProducer::FailedTracedCallback");
 }

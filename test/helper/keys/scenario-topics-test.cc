@@ -105,12 +105,14 @@ TEST(ScenarioTopics, MistakesAreRefusedWithTheirPlace)
               topics + "[].name: expected a topic name of MQTT without wildcards, at most 255 "
                        "bytes, got 'a/#'");
     EXPECT_EQ(RefusalOf(WithTopics("[{ subscribers: [1] }]")),
-              topics + "[].name: expected a text, got ''");
+              topics + "[].name: expected a string, got ''");
     EXPECT_EQ(RefusalOf(WithTopics("{ count: 3 }")),
-              topics + ".subscribersPerTopic: expected how many devices, from 1, or all, got ''");
-    EXPECT_EQ(RefusalOf(WithTopics("{ count: 3, subscribersPerTopic: some }")),
-              topics + ".subscribersPerTopic: expected how many devices, from 1, or all, "
-                       "got 'some'");
+              topics +
+                  ".subscribersPerTopic: expected a number of devices, at least 1, or all, got ''");
+    EXPECT_EQ(
+        RefusalOf(WithTopics("{ count: 3, subscribersPerTopic: some }")),
+        topics +
+            ".subscribersPerTopic: expected a number of devices, at least 1, or all, got 'some'");
     EXPECT_EQ(RefusalOf(WithTopics("{ count: 0, subscribersPerTopic: 1 }")),
               topics + ".count: expected a whole number, from 1 to 10000, got '0'");
     EXPECT_EQ(RefusalOf(WithTopics("{ cuont: 3, subscribersPerTopic: 1 }")),

@@ -67,10 +67,9 @@ TEST(ScenarioPlatform, MistakesAreNamed)
         ErrorOf("platform:\n  providers: { services: a/b }\n"),
         "f.yaml:2: platform.providers[].services: expected names of services, without slashes, "
         "such as [light, lock], got 'a/b'");
-    EXPECT_EQ(
-        ErrorOf("platform:\n  providers: { services: light, organizations: Org3 }\n"),
-        "f.yaml:2: platform.providers[].organizations: expected organisations of fabric: Org1, "
-        "Org2, got 'Org3'");
+    EXPECT_EQ(ErrorOf("platform:\n  providers: { services: light, organizations: Org3 }\n"),
+              "f.yaml:2: platform.providers[].organizations: expected organizations of fabric: "
+              "Org1, Org2, got 'Org3'");
     EXPECT_EQ(
         ErrorOf(LIGHT + "fabric: { chaincode: asset-transfer-basic }\n"),
         "f.yaml:3: fabric.chaincode: expected iot-service-platform, which the devices call, got "
@@ -119,7 +118,7 @@ TEST(ScenarioPlatform, GatewaysSpeakProtocolsThatThereAre)
               "f.yaml:3: platform.gateways.protocol: expected mqtt, or a section keyVerification, "
               "whose protocol it is, got 'mtp'");
     EXPECT_EQ(ErrorOf(start("sscp", "a") + keys + "mtp }\n"),
-              "f.yaml:3: platform.gateways.protocol: expected mqtt or mtp, as "
+              "f.yaml:3: platform.gateways.protocol: expected mqtt or mtp, because "
               "keyVerification.protocol is mtp, got 'sscp'");
     const std::string topic = "f.yaml:4: platform.gateways.topics[].topic: expected ";
     const std::string nobody = topic + "platform.gateways.protocol mtp or sscp, and no "
@@ -141,16 +140,16 @@ TEST(ScenarioPlatform, WhoAsksHasAChannelWithADeviceThatOffersTheService)
                                   "platform:\n";
     const std::string light = "  providers: { services: light, organizations: Org1 }\n";
     EXPECT_EQ(ErrorOf(consortia + light + "  applications: { service: light, count: 2 }\n"),
-              "f.yaml:6: platform.applications[].organization: expected an organisation on a "
+              "f.yaml:6: platform.applications[].organization: expected an organization on a "
               "channel with a device that offers light, got 'Org2'");
     EXPECT_EQ(ErrorOf(consortia + "  providers:\n"
                                   "    - { services: light, organizations: Org1 }\n"
                                   "    - { services: speech, organizations: Org2, asks: light }\n"),
-              "f.yaml:7: platform.providers[].asks: expected an organisation on a channel with a "
+              "f.yaml:7: platform.providers[].asks: expected an organization on a channel with a "
               "device that offers light, got 'Org2'");
     EXPECT_EQ(ErrorOf(consortia + light +
                       "  gateways: { count: 2, topics: { topic: a, service: light } }\n"),
-              "f.yaml:6: platform.gateways.topics[].service: expected an organisation on a channel "
+              "f.yaml:6: platform.gateways.topics[].service: expected an organization on a channel "
               "with a device that offers light, got 'Org2'");
     EXPECT_NO_THROW(Scenario::Parse(consortia + "  providers: { services: light, count: 2 }\n"
                                                 "  applications: { service: light, count: 2 }\n"));

@@ -46,8 +46,8 @@ TEST(IneffectiveKeys, AreWarnedOfWhereTheyStand)
          "f.yaml:2: mqtt.maxQueuedMessages: no effect with mqtt.qos: 0"},
         {DEVICES +
              "network: { fidelity: message,\n links: [{ nodes: device1, fidelity: packet }] }\n",
-         "f.yaml:3: network.links[].fidelity: no effect, as packets need another node that has "
-         "them, too"},
+         "f.yaml:3: network.links[].fidelity: no effect, because packet level needs a second node "
+         "at packet level"},
         {"keyVerification: { topics: [{ name: A, subscribers: [1] }] }\n",
          "f.yaml:1: keyVerification.topics:" + sscp},
         {"keyVerification: { protectTopicKey: true }\n",

@@ -56,8 +56,8 @@ TEST_F(ScenarioFiles, WhateverIsNoFileIsRefusedWhereItIsNamed)
     const std::vector<std::pair<std::function<void()>, std::string>> things{
         {[] {}, "No such file or directory"},
         {[&] { std::filesystem::create_directory(it); }, "it is a folder"},
-        {[&] { ASSERT_EQ(mkfifo(it.c_str(), 0600), 0); }, "it is no regular file"}, // blocks
-        {[&] { std::filesystem::create_symlink("/dev/zero", it); }, "it is no regular file"},
+        {[&] { ASSERT_EQ(mkfifo(it.c_str(), 0600), 0); }, "it is not a regular file"}, // blocks
+        {[&] { std::filesystem::create_symlink("/dev/zero", it); }, "it is not a regular file"},
         {[&] {
              std::ofstream(it).put('#');
              std::filesystem::resize_file(it, 1 << 30);

@@ -98,7 +98,7 @@ TEST(ScenarioMistakes, NumbersThatMultiplyToARunWithoutEndAreRefusedByWhatTheyAd
           "got '10000000000'"},
          {"keyVerification:\n  devices: 100000\n",
           "2: keyVerification.devices",
-          "at most 1000000000 messages with keys"},
+          "at most 1000000000 key messages"},
          {DEVICES +
               "faults:\n  - { type: flood, message: data, rate: 1000000, at: 0s, until: 1h }\n",
           "2: faults",
@@ -121,7 +121,7 @@ TEST(ScenarioMistakes, WhatDoesNotFitIsRefusedWhereItStands)
 {
     ExpectRefusals(
         {{"fabric:\n  channel: \"My Channel!\"\n" + ROUNDS, "2: fabric.channel", "a lowercase"},
-         {DEVICES + "name: ..\n", "2: name", "a name that a folder can have"},
+         {DEVICES + "name: ..\n", "2: name", "a valid folder name"},
          {DEVICES + "mqtt:\n  bridgedBrokers: 2\n",
           "3: mqtt.bridgedBrokers",
           "0 with keyVerification.registration: together"},

@@ -123,7 +123,7 @@ TEST(Scenario, RefusesAttacksThatNobodyCanCarryOut)
     EXPECT_ERROR(MINIMAL + "faults:\n  - { type: sybil }\n",
                  "f.yaml:3: faults[]: expected devices with type sybil");
     EXPECT_ERROR(MINIMAL + "faults:\n  - { type: sybil, devices: 20000 }\n",
-                 "f.yaml:3: faults[].devices: expected at most 16384 made-up devices");
+                 "f.yaml:3: faults[].devices: expected at most 16384 fake devices");
     EXPECT_ERROR(MINIMAL + "faults:\n  - { type: flood, rate: 0 }\n",
                  "f.yaml:3: faults[].rate: expected a whole number");
     EXPECT_ERROR(MINIMAL + "faults:\n  - { type: revoked-certificate, device: 1 }\n",
@@ -163,7 +163,7 @@ TEST(Scenario, CompromisesThatDoNotFitAreRefused)
     EXPECT_ERROR(MINIMAL + "faults:\n  - { type: compromise, devices: 0 }\n",
                  "f.yaml:3: faults[].devices: expected a number of devices, or a share");
     EXPECT_ERROR(MINIMAL + "faults:\n  - { type: compromise, devices: [1] }\n",
-                 "f.yaml:3: faults[].devices: expected a text");
+                 "f.yaml:3: faults[].devices: expected a string");
     EXPECT_ERROR(MINIMAL + "faults:\n  - { type: compromise, devices: 5 }\n",
                  "f.yaml:3: faults[].devices: expected at most 4");
     EXPECT_ERROR(
@@ -215,8 +215,9 @@ TEST(Scenario, HostsAreRefusedWhenTheyCannotBe)
 {
     EXPECT_ERROR(MINIMAL + "hosts:\n  testbed: { cores: 4 }\n",
                  "f.yaml:3: hosts.testbed.nodes: expected the nodes of this host");
-    EXPECT_ERROR(MINIMAL + "hosts:\n  device: { nodes: \"*\" }\n",
-                 "f.yaml:3: hosts.device.nodes: expected no nodes for the name of a role");
+    EXPECT_ERROR(
+        MINIMAL + "hosts:\n  device: { nodes: \"*\" }\n",
+        "f.yaml:3: hosts.device.nodes: expected no nodes for a host that is named after a role");
     EXPECT_ERROR(MINIMAL + "hosts:\n  a: { nodes: \"devcie*\" }\n",
                  "f.yaml:3: hosts.a.nodes: expected names or globs of nodes");
     EXPECT_ERROR(MINIMAL + "hosts:\n  a: { nodes: [] }\n",
@@ -299,9 +300,9 @@ TEST(Scenario, SitesNeedADelayBetweenAllAndAPlaceForEveryNode)
                  "f.yaml:6: network.topology.sites: expected a site for every node, "
                  "got 'no site for device3'");
     EXPECT_ERROR(sites("\"*\"", "[[0ms, 1ms], [2ms, 0ms]]"),
-                 "f.yaml:8: network.topology.delays: expected a symmetric square");
+                 "f.yaml:8: network.topology.delays: expected a symmetric matrix");
     EXPECT_ERROR(sites("\"*\"", "[[0ms, 1ms], [1ms]]"),
-                 "f.yaml:8: network.topology.delays: expected a symmetric square");
+                 "f.yaml:8: network.topology.delays: expected a symmetric matrix");
     EXPECT_ERROR(sites("\"*\"", "[[0ms]]"),
                  "f.yaml:8: network.topology.delays: expected 2 rows, one for each site");
     EXPECT_ERROR(MINIMAL + "network:\n  topology: { type: sites }\n",

@@ -271,9 +271,9 @@ TEST(Scenario, LongAndDeepTextsAreRefused)
 {
     const std::string word(200'000, 'x');
     EXPECT_EQ(ErrorOf(MINIMAL + "name: " + word),
-              "f.yaml:2: file: expected texts of at most 4096 bytes, got 'more'");
+              "f.yaml:2: file: expected strings of at most 4096 bytes, got 'more'");
     EXPECT_EQ(ErrorOf(MINIMAL + "? " + word + "\n: 1\n"),
-              "f.yaml:2: file: expected texts of at most 4096 bytes, got 'more'");
+              "f.yaml:2: file: expected strings of at most 4096 bytes, got 'more'");
     EXPECT_ERROR(MINIMAL + "name: " + word.substr(0, 4096), "f.yaml:2: name: ");
     EXPECT_ERROR(MINIMAL + "faults: " + std::string(100, '[') + std::string(100, ']'),
                  "f.yaml:2: file: expected at most 64 levels of lists and maps");
@@ -410,7 +410,7 @@ TEST_F(ScenarioFiles, MistakesNameTheFileTheyAreIn)
               "none.yaml:1: file: expected a file that can be read, got 'none.yaml' (No such "
               "file or directory)");
     EXPECT_EQ(ErrorOfFile(Write("u.yaml", "include: u.yaml\n")),
-              "u.yaml:1: include: expected no circle of files, got 'u.yaml'");
+              "u.yaml:1: include: expected no cycle of included files, got 'u.yaml'");
     EXPECT_TRUE(
         StartsWith(ErrorOfFile(Write("v.yaml", "")), "v.yaml:1: keyVerification: expected"));
     EXPECT_NE(ErrorOfFile(m_folder.string()), "") << "a folder";
@@ -429,7 +429,7 @@ TEST(Scenario, NameIsOneThatAFolderCanHave)
     for (const std::string name : {"..", ".", ".hidden", "a/b", "/", "\"a\\nb\"", "\"\\0\""})
     {
         EXPECT_ERROR("name: " + name + "\n" + MINIMAL,
-                     "f.yaml:1: name: expected a name that a folder can have");
+                     "f.yaml:1: name: expected a valid folder name");
     }
     EXPECT_NE(errorOf("''"), "");
     EXPECT_NE(errorOf(std::string(256, 'x')), "");

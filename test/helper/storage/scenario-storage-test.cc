@@ -38,8 +38,8 @@ TEST(ScenarioStorage, DataNeedsAStoreThatItsUsersReach)
               "storage.objects)");
     EXPECT_EQ(ErrorOf(SPEECH + STORED + "  gateways: { count: 1 }\nstorage: { objects: {} }\n"),
               "f.yaml:3: platform.applications[].data: expected ledger, or useGateway: false for "
-              "the applications and their providers, got 'objects' (who is behind a gateway does "
-              "not reach the stores)");
+              "the applications and their providers, got 'objects' (nodes behind a gateway cannot "
+              "reach the storage)");
     EXPECT_EQ(ErrorOf("storage: { objects: {} }\n"),
               "f.yaml:1: platform: expected this section, whose applications use "
               "storage.objects, got ''");
@@ -51,8 +51,8 @@ TEST(ScenarioStorage, ServicesDoNotAskEachOtherInACircle)
                       "  providers:\n"
                       "    - { services: speech, asks: light }\n"
                       "    - { services: light, asks: speech }\n"),
-              "f.yaml:3: platform.providers[].asks: expected services that do not ask in a circle, "
-              "got 'light asks speech asks light'");
+              "f.yaml:3: platform.providers[].asks: expected services that do not request each "
+              "other in a cycle, got 'light asks speech asks light'");
     EXPECT_EQ(ErrorOf("platform:\n  providers: { services: speech, asks: lihgt }\n"),
               "f.yaml:2: platform.providers[].asks: expected a service that a provider offers, got "
               "'lihgt'");

@@ -46,8 +46,8 @@ TEST(ScenarioStreaming, WhatLacksItsOtherHalfIsRefused)
               "f.yaml:1: platform: expected this section, whose applications use "
               "storage.streaming, got ''");
     EXPECT_EQ(ErrorOf(SERVER),
-              "f.yaml:2: platform.providers[].storage: expected the section storage.streaming "
-              "beside it, got 'streaming'");
+              "f.yaml:2: platform.providers[].storage: expected the section storage.streaming as "
+              "well, got 'streaming'");
     EXPECT_EQ(
         ErrorOf(SERVER + "storage: { streaming: {} }\n"),
         "f.yaml:3: storage.streaming.cameras: expected at least one group of cameras, got ''");

@@ -69,10 +69,9 @@ TEST(ScenarioTraffic, WhatCannotBeMeantIsRefused)
     EXPECT_ERROR(
         "traffic: { publishers: { interval: 1s, jitter: 2s } }\n",
         "f.yaml:1: traffic.publishers[].jitter: expected at most the interval, 1s, got '2s'");
-    EXPECT_ERROR(
-        "traffic: { publishers: { arrivals: poisson, times: t.txt } }\n",
-        "f.yaml:1: traffic.publishers[].arrivals: expected recorded, as times names a file, "
-        "got 'poisson'");
+    EXPECT_ERROR("traffic: { publishers: { arrivals: poisson, times: t.txt } }\n",
+                 "f.yaml:1: traffic.publishers[].arrivals: expected recorded, because times names "
+                 "a file, got 'poisson'");
 }
 
 TEST(ScenarioTraffic, WhatHasNoEffectIsAWarning)
@@ -84,7 +83,7 @@ TEST(ScenarioTraffic, WhatHasNoEffectIsAWarning)
     EXPECT_EQ(scenario.GetWarnings(),
               (std::vector<std::string>{
                   "f.yaml:1: traffic.publishers[].jitter: no effect with arrivals: poisson",
-                  "f.yaml:1: traffic.duration: the run ends before, at timeLimit: 60s"}));
+                  "f.yaml:1: traffic.duration: the run ends earlier, at timeLimit: 60s"}));
     EXPECT_EQ(Scenario::Parse(scenario.ToYaml()).GetWarnings().size(), 1U) << "as it was resolved";
 }
 

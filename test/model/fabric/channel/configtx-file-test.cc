@@ -260,7 +260,7 @@ TEST(ConfigtxFile, RefusalsNameFileLineKeyAndWhatWasExpected)
          "kafka from Fabric 2 on, got 'solo'"},
         {"OrdererType: etcdraft",
          "OrdererType: BFT",
-         ".Orderer.OrdererType: expected etcdraft (BFT is not modelled yet), got 'BFT'"},
+         ".Orderer.OrdererType: expected etcdraft (BFT is not modeled yet), got 'BFT'"},
         {"Port: 7050", "Port: 70500", ".EtcdRaft.Consenters.Port: expected a port from 1 to 65535"},
         {"OR('OrdererMSP.admin')",
          "OR('OrdererMSP.boss')",
