@@ -253,6 +253,45 @@ def test_a_further_chaincode_has_its_own_keys_and_policy():
     assert sizes["token/Put"] < 3500 and sizes["any/Put"] < 3500  # one endorsement; two take 4,000 B
 
 
+def test_a_further_chaincode_has_its_own_collections_and_indexes():
+    class Vault(Probe):
+        def hide(self, state):
+            state.collection("secrets")["a"] = state.transient["value"]
+            for size in range(3):
+                state[f"box{size}"] = {"size": size}
+            state.set_policy("box0", ["Org2MSP", "Org1MSP"])
+
+        def show(self, state):
+            secrets = state.collection("secrets")
+            return [secrets.items(), secrets.hash("a").hex(), state.policy("box0"), state.policy("box1")]
+
+        def largest(self, state):
+            first = state.page(2, query={"size": {"$gte": 0}})
+            second = state.page(2, first.bookmark, query='{"size": {"$gte": 0}}')
+            return [state.query({"size": {"$gt": 0}}, sort=[{"size": "desc"}])[0][0],
+                    [key for key, _ in first.items + second.items]]
+
+        def guard_after_page(self, state):
+            state.page(1)
+            state.set_policy("box1", "Org1MSP")
+
+    async def caller(node):
+        assert await node.submit("hide", transient={"value": "hush"}, chaincode="vault")
+        assert await ask(node, "show", chaincode="vault") == [
+            [["a", "hush"]], hashlib.sha256(b"hush").hexdigest(), "AND('Org1MSP.peer', 'Org2MSP.peer')", None]
+        assert await ask(node, "largest", chaincode="vault") == ["box2", ["box0", "box1", "box2"]]
+        assert "Writes are not allowed" in (await node.evaluate("guard_after_page", chaincode="vault")).error
+        assert "secrets could not be found" in (await node.evaluate("show")).error
+        assert "no_usable_index" in (await node.evaluate("largest")).error
+
+    secrets = {"name": "secrets", "policy": "OR('Org1MSP.member', 'Org2MSP.member')", "requiredPeerCount": 0,
+               "maxPeerCount": 1}
+    further = {"vault": {"chaincode": Vault, "collections": [secrets], "indexes": ["size"]}}
+    result = run(caller, {"chaincode": Vault, "stateDatabase": "CouchDB", "chaincodes": further})
+
+    assert len(result.transactions) == 6
+
+
 def test_a_call_into_another_channel_reads_but_does_not_write():
     async def caller(node):
         await node.sleep(5)

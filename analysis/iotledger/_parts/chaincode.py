@@ -81,7 +81,7 @@ class Page(NamedTuple):
     items: list[tuple[str, str]]
     """The keys and their values."""
     bookmark: str
-    """Pass this to `State.page` to get the next page. After the last page of a range, it is empty."""
+    """Pass this to `State.page` to get the next page. Stop when it is empty, or when a page is not full."""
 
 
 class _Keys:
