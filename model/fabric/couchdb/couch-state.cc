@@ -12,7 +12,6 @@
 #include "fabric-rwset.pb.h"
 #include "mango-database.h"
 
-#include "ns3/lifecycle-chaincode.h"
 #include "ns3/ordered-envelope.h"
 
 #include <algorithm>
@@ -25,6 +24,9 @@ namespace iotledger
 
 namespace
 {
+
+/// Has the definitions of chaincodes, whose reads are not charged.
+constexpr const char* LIFECYCLE_NAMESPACE = "_lifecycle";
 
 /// Removes the first @p most documents from @p range. @return the request that returns them
 CouchRequest
@@ -88,7 +90,7 @@ CouchState::HandleRead(const std::string& name,
                        const std::string& key,
                        const VersionedValue* stored)
 {
-    if (!m_isSimulating || name == LifecycleChaincode::NAME)
+    if (!m_isSimulating || name == LIFECYCLE_NAMESPACE)
     {
         return stored;
     }
@@ -201,7 +203,7 @@ CouchState::Preload(const fabric::Block& block, const std::vector<uint8_t>& code
     std::map<std::string, uint64_t> missing; // keys, by namespace
     const auto load = [&](const std::string& name, const std::string& key) {
         const auto cacheKey = NameInCache(name, key);
-        if (name != LifecycleChaincode::NAME && m_preloaded.insert(cacheKey).second &&
+        if (name != LIFECYCLE_NAMESPACE && m_preloaded.insert(cacheKey).second &&
             !m_cache->Find(cacheKey))
         {
             missing[name]++;
