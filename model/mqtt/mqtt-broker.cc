@@ -81,20 +81,19 @@ MqttBroker::GetTypeId()
                           MakeUintegerChecker<uint16_t>(1))
             .AddAttribute(
                 "PacketCost",
-                "CPU time for the broker to process and answer a client's packet. The host's "
-                "socket costs are charged on top of this value, although the default already "
-                "includes them. The default is 1/37,000 s - 1/81,000 s. Source: EMQX, 'Open MQTT "
-                "Benchmarking Comparison: MQTT Brokers in 2023', in which Mosquitto 2.0.15 on AWS "
-                "c5.4xlarge, with QoS 1 and 16 B payloads, saturates at 37,000 messages/s point to "
-                "point and at 81,000 messages/s in a fan-out.",
+                "CPU time for the broker to process and answer a client's packet. The default "
+                "includes socket costs, unless the host's are higher. To any other value, the "
+                "host's socket costs are added. The default is 1/37,000 s - 1/81,000 s. Source: "
+                "EMQX, 'Open MQTT Benchmarking Comparison: MQTT Brokers in 2023', in which "
+                "Mosquitto 2.0.15 on AWS c5.4xlarge, with QoS 1 and 16 B payloads, saturates at "
+                "37,000 messages/s point to point and at 81,000 messages/s in a fan-out.",
                 TimeValue(NanoSeconds(MqttCostModel::PUBLISHED_PACKET)),
                 MakeTimeAccessor(&MqttBroker::m_packetCost),
                 MakeTimeChecker(Time(0)))
             .AddAttribute("DeliveryCost",
                           "CPU time for the broker to send a PUBLISH to one subscriber and process "
-                          "its PUBACK. The host's socket costs are charged on top of this value, "
-                          "although the default already includes them. The default is 1/81,000 s, "
-                          "from the same source as mqtt.packetCost.",
+                          "its PUBACK. Socket costs are treated as for mqtt.packetCost. The "
+                          "default is 1/81,000 s, from the same source.",
                           TimeValue(NanoSeconds(MqttCostModel::PUBLISHED_DELIVERY)),
                           MakeTimeAccessor(&MqttBroker::m_deliveryCost),
                           MakeTimeChecker(Time(0)))

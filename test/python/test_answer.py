@@ -90,7 +90,7 @@ def strict(printed):
     ({"1": 3, "2": 2, "3": 2}, "falls from 3.00 s with 1 device to 2.00 s with 3 devices"),
     ({"1": 2, "2": 1, "3": 3}, "is lowest with 2 devices (1.00 s), and highest with 3 devices (3.00 s)"),
     ({"a": 2, "b": 1, "c": 1.0001}, "is lowest with devices b or c (1.00 s each), and highest with devices a (2.00 s)"),
-    ({"a": 2, "b": 2.001}, "is 2.00 s at every point"),
+    ({"a": 2, "b": 2.001}, "is 2.00 s in every configuration"),
     ({"a": 2, "b": "lost"}, "is 2.00 s with devices a; 1 of 2 points has no value")])
 def test_the_sentence_of_a_sweep_says_what_its_values_show(values, said):
     found = answer_of({"devices": list(values)}, lambda value, run: [values[value]])
@@ -430,7 +430,7 @@ require: loss < 10%
 def test_a_trivial_difference_between_single_runs_is_no_trend():
     found = answer_of({"network.link.delay": ["1ms", "2ms"]}, lambda values, _: [0.5 + 0.002 * ("2ms" in str(values))])
 
-    assert "about the same at every point (500 ms to 502 ms)" in found.sentences[0]
+    assert "about the same in every configuration (500 ms to 502 ms)" in found.sentences[0]
 
 
 def test_no_node_is_given_the_utilization_of_many_that_take_turns():

@@ -142,7 +142,7 @@ def _of_names(figure: Figure, places: Places) -> str:
         groups.setdefault(figure.names[point], []).append(point)
     ordered = list(groups.values())
     if len(ordered[0]) == len(places.points):
-        return f"{_naming(figure, ordered[0][0])} at every point"
+        return f"{_naming(figure, ordered[0][0])} in every configuration"
     if figure.label == ATTACKS:  # the most and the fewest
         told = ordered if len(ordered) <= 2 else [ordered[0], ordered[-1]]
         return "; ".join(f"{_naming(figure, own[0])} {_where(own, places)}" for own in told)
@@ -170,10 +170,10 @@ def _of_sweep(figure: Figure, places: Places) -> str:
     ordered = sorted(values, key=values.__getitem__)
     low, high = ordered[0], ordered[-1]
     if tell(figure, low) == tell(figure, high):
-        where = _where(ordered, places) if lacking else "at every point"
+        where = _where(ordered, places) if lacking else "in every configuration"
         return f"the {figure.label} is {tell(figure, low)} {where}{rest}"
     if not figure.ci95 and not figure.is_share and values[high] - values[low] < TRIVIAL * abs(values[low]):
-        where = _where(ordered, places) if lacking else "at every point"
+        where = _where(ordered, places) if lacking else "in every configuration"
         return f"the {figure.label} is about the same {where} ({_range(figure, ordered)}){rest}"
     if not differ(low, high):
         is_flat = not any(differ(*pair) for pair in itertools.combinations(ordered, 2))
