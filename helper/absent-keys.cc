@@ -49,6 +49,10 @@ ExplainAbsentKey(const std::string& section, const std::string& word)
          {"period", "every"},
          "did you mean 'interval'?"},
         {{"faults[]"}, {"duration", "for", "end"}, "a fault lasts from 'at' to 'until'"},
+        {{"", "mqtt", "traffic", "traffic.publishers[]", "traffic.subscribers[]", "devices.*"},
+         {"cleansession", "cleanstart", "persistentsession"},
+         "clients in traffic use a persistent session at QoS 1 and 2; for device programs, set "
+         "devices.NAME.lastingSession"},
     };
     for (const auto& absent : all)
     {

@@ -65,15 +65,16 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             "file.").NotSwept(),
         Own("question", Form::TEXT, "",
             "The question that the scenario answers. The terminal and the report begin with it. "
-            "Like answer and require, it changes no run. An included file's question and answer "
-            "are not inherited.").NotSwept(),
+            "Like answer and require, this key does not affect the simulation. An included file's "
+            "question and answer are not inherited.").NotSwept(),
         Structure("answer", Shape::NAMES, "a list of quantities such as [p95 latency, loss]",
-            "The quantities that answer the question, the main one first, named as in the "
-            "conditions of find. Default: loss and latency if there are faults, else latency and "
-            "throughput.").Optional().NotSwept(),
+            "The quantities that answer the question, with the main quantity first. They have the "
+            "same names as in the conditions of the command find. Default: loss and latency if "
+            "there are faults, else latency and throughput.").Optional().NotSwept(),
         Own("require", Form::TEXT, "",
             "A condition that every run has to meet, such as p95 latency < 1s and loss < 0.1%. "
-            "Otherwise the exit code is 1. The value none removes an inherited one.").NotSwept(),
+            "Otherwise the exit code is 1. The value none removes the condition of an included "
+            "file.").NotSwept(),
         Own("seed", Form::COUNT, "1", "Seed of all random number streams.").UpTo(LARGEST_SEED),
         Own("timeLimit", Form::TIME, "86400s",
             "Simulated time at which a run ends, even if operations are still pending. If the "
@@ -102,17 +103,17 @@ DescribeScenario(const std::vector<SectionDescription>& others)
         Own("faults[].node", Form::TEXT, "leader",
             "Affected node, or a list such as [orderer1, peer1.org2], which is the same as one "
             "fault for each entry. A glob such as peer*.org3, a role or the name of a device group "
-            "selects all matching nodes to which the fault can apply. If the glob of a crash "
-            "matches any peers or orderers, it selects only those. leader means the orderer that "
-            "is the Raft leader at that time.").As(Shape::NAMES),
+            "selects all matching nodes to which the fault can apply. For a crash, a glob that "
+            "matches peers or orderers selects no other kinds of node. leader means the orderer "
+            "that is the Raft leader at that time.").As(Shape::NAMES),
     };
     // clang-format on
     for (const auto& fault : faults)
     {
         section.events.push_back({fault + "-missed",
                                   "The fault " + fault +
-                                      " did not happen: the run ended first, or there was nothing "
-                                      "to act on. detail says which."});
+                                      " did not happen: the run ended first, or the fault had "
+                                      "nothing to act on. The column detail gives the reason."});
     }
     section.isAskedFor = [](const ScenarioValue&) { return true; };
     section.checkParts = [](const ScenarioValue& scenario, const ScenarioParts& parts) {

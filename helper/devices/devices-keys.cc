@@ -92,9 +92,9 @@ DescribeDevices()
     section.keys = {
         Structure("devices", Shape::NAMED, "a map of groups by name, such as { meter: { program: plant:meter } } "
             "(a number of devices is keyVerification.devices)",
-            "Groups of programmed devices, by name. Each device runs a program that you write. The "
-            "devices of a group meter are named meter1, meter2 …, and have the role meter in "
-            "hosts."),
+            "Groups of programmed devices, by name. Each device runs a program that you write. For "
+            "example, the devices of a group named meter are meter1, meter2 …, and the section "
+            "hosts refers to them by the role meter."),
         Own("devices.duration", Form::TIME, "3600s",
             "Maximum run time of the device programs. With a ledger, it is measured from when the "
             "chaincode can be invoked; with a platform, from when applications start to send "
@@ -115,14 +115,16 @@ DescribeDevices()
             "directions."),
         Own("devices.*.keys", Form::FLAG, "true",
             "Whether the devices take part in the protocol of the section keyVerification, if "
-            "there is one. They then have keys, answer as witnesses, and can verify keys."),
+            "there is one. If so, they have key pairs, answer other devices' verification "
+            "requests, and can verify keys."),
         Own("devices.*.ledger", Form::FLAG, "true",
             "Whether the devices are ledger clients, if the scenario has the section fabric or "
             "platform."),
         Own("devices.*.organization", Form::TEXT, "",
-            "Name of the organization that issues the devices' identities, such as Org2. They use "
-            "its peers as gateways, round-robin, and its first channel. Default: the devices are "
-            "assigned round-robin to all organizations."),
+            "Name of the organization that issues the devices' identities, such as Org2. The "
+            "devices use that organization's first channel, and its peers are assigned to them "
+            "round-robin as gateways. Default: the devices are assigned round-robin to all "
+            "organizations."),
         Structure("devices.*.attributes", Shape::OWN, "a map",
             "Attributes in the certificates with which the devices call the ledger, such as { "
             "role: meter }. They override the attributes of the organization's clients.")
@@ -143,10 +145,10 @@ DeviceRow::Describe()
     using Row = DeviceRow;
     // clang-format off
     static const auto table = DescribeTable("devices", ResultTable::Join::APPEND,
-        "One row per call of node.record. These columns are followed by one for each keyword "
-        "that programs record. Omitted keywords leave empty cells, and booleans are 0 or 1. "
-        "Such a column is text if any of its cells is not in the simulator's number format, "
-        "such as open, NA, 007 or 1.50.", {
+        "One row per call of node.record. After the columns below, there is one column for each "
+        "keyword argument that programs pass to node.record. Omitted keywords leave empty cells, "
+        "and booleans are 0 or 1. Such a column has the type text if any cell is not a number as "
+        "the simulator writes it; examples are open, NA, 007 and 1.50.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("time_s", &Row::time, "s", "When node.record was called."),
         Column("node", &Row::node, "", "The device."),

@@ -59,8 +59,9 @@ DescribeFabric()
             "'Org1MSP:writer'. Default: client.").Optional(),
         Structure("fabric.organizations[].attributes", Shape::OWN, "a map, or a list of maps",
             "Attributes in the certificates of this organization's clients, which a chaincode can "
-            "check, such as { role: auditor }. The maps of a list are assigned round-robin to the "
-            "workload's clients; devices get the first. Default: none.").Optional(),
+            "check, such as { role: auditor }. If you give a list of maps, they are assigned "
+            "round-robin to the workload's clients, and devices use the first map. "
+            "Default: none.").Optional(),
         Structure("fabric.organizations[].channels", Shape::TEXTS,
             "a list of channels such as [mychannel1]",
             "Channels that the organization is a member of. Its peers join them, and its clients "
@@ -72,20 +73,21 @@ DescribeFabric()
             "Name of the channel. Multiple channels are numbered: mychannel1, mychannel2 …"),
         Own("fabric.channels", Form::COUNT, "1", "Number of channels.").UpTo(MOST_SERVERS),
         Own("fabric.chaincode", Form::CHOICE, "asset-transfer-basic",
-            "Chaincode that is deployed on every channel. A real one is named by its folder with "
-            "package.json or go.mod, its executable, or its address on loopback.")
+            "Chaincode that is deployed on every channel. To run a real chaincode, give its folder "
+            "(with package.json or go.mod), its executable, or its loopback address.")
             .WithChoices(chaincodes)
             .OrOwn(OWN_CHAINCODES.kind, "chaincodeParameters"),
         OwnParameters("fabric.chaincodeParameters",
             "the chaincode plug-in, or environment variables of a real chaincode"),
         Own("fabric.chaincodeProcess", Form::CHOICE, "",
-            "Which peers share the process of a real chaincode, and so its global variables. "
+            "Which peers share one process of a real chaincode. Peers that share a process also "
+            "share its global variables. "
             "Default: per-peer.").WithChoices({"per-peer", "per-organization", "shared"}).Optional(),
         Own("fabric.chaincodeTimeout", Form::TIME, "",
-            "Real time that a real chaincode may take to start, and to answer a call. After it, the "
-            "run fails. Default: 30s.").AtLeast(Seconds(1)).Optional(),
+            "Wall-clock timeout for a real chaincode to start, and to answer each call. If the "
+            "timeout expires, the run fails. Default: 30s.").AtLeast(Seconds(1)).Optional(),
         Own("fabric.chaincodeName", Form::TEXT, "none",
-            "Name under which the chaincode is installed, and which transactions contain. none: "
+            "Name under which the chaincode is installed. Transactions contain this name. none: "
             "the chaincode's own name."),
         Own("fabric.policy", Form::TEXT, "MAJORITY",
             "Endorsement policy: ANY, ALL or MAJORITY of the organizations, or a signature policy "
@@ -107,9 +109,10 @@ DescribeFabric()
         Structure("fabric.collections", Shape::OWN,
             "the path of a collections_config.json, or a list of collections",
             "The chaincode's private data collections: the path of a collections_config.json, or "
-            "the same list, with the fields name, policy, requiredPeerCount, maxPeerCount, "
-            "blockToLive, memberOnlyRead, memberOnlyWrite and endorsementPolicy. Default: that "
-            "file in the chaincode's folder, if there is one. none: only the organizations' "
+            "that file's list of collections written inline, with the fields name, policy, "
+            "requiredPeerCount, maxPeerCount, blockToLive, memberOnlyRead, memberOnlyWrite and "
+            "endorsementPolicy. Default: the collections_config.json in the chaincode's folder, if "
+            "there is one. none: only the organizations' "
             "implicit collections.").Optional().OrSingle(Form::TEXT),
         Structure("fabric.policies", Shape::OWN, "a map",
             "Channel policies by group (Channel, Orderer, Application) and name, such as { "
@@ -214,9 +217,9 @@ DescribeFabric()
         Own("fabric.profile", Form::TEXT, "none",
             "Name of the profile to use in the file fabric.configtx.").NotSwept(),
         Own("fabric.ordererProfile", Form::TEXT, "none",
-            "Profile of the orderers' system channel in the file fabric.configtx, if that file is "
-            "for Fabric before 2.3. none: the only profile that defines the consortium named in "
-            "the channel's profile.")
+            "Name of the profile in fabric.configtx that describes the orderers' system channel. "
+            "Only files for Fabric before 2.3 need one. none: the channel's profile names a "
+            "consortium, and the only profile that defines this consortium is used.")
             .NotSwept(),
         Own("fabric.costs", Form::TEXT, "none",
             "Cost profile, which gives the processing times of Fabric's programs: the name of a "
@@ -246,7 +249,7 @@ DescribeFabric()
             "An administrator adds a previously removed orderer to the consenters of all "
             "channels."},
         {"compromise", Target::ROLES, "an orderer or leader", {"lie", "until"},
-            "An orderer deceives peers or clients, as selected by the field lie.", true},
+            "An orderer deceives peers or clients. The field lie selects its behavior.", true},
         {"expire", Target::ROLES, "a client", {},
             "The certificate of a ledger client expires.", true},
         {"forge-endorsement", Target::ROLES, "a client", {"forgery", "until"},
@@ -260,43 +263,45 @@ DescribeFabric()
             "The certificate of a ledger client is revoked on all its channels.", true},
     };
     section.events = {
-        {"load-began", "The chaincode can be invoked. The times of faults count from here."},
+        {"load-began", "The chaincode can now be invoked. The times of faults are measured from "
+                       "this event."},
         {"leader-elected", "This orderer became the Raft leader.", {
             {"channel", "The channel."}}},
         {"messages-lost",
-            "A leader was lost, together with messages that it had acknowledged but not "
-            "ordered.", {
+            "The Raft leader changed or failed, and messages that it had acknowledged but not yet "
+            "ordered were lost.", {
             {"channel", "The channel."},
             {"count", "Number of messages."}}},
         {"commits-resumed",
-            "The first new block after a leader's crash was committed, under any leader. "
-            "Without a crash: the first block of a new leader.", {
+            "A block was committed for the first time since the Raft leader crashed. If the leader "
+            "changed without a crash, the event marks the new leader's first block.", {
             {"channel", "The channel."},
             {"seconds",
-                "Time since the crash or, without one, since the previous block was committed."}}},
+                "Time since the crash. Without a crash, the time since the previous block was "
+                "committed."}}},
         {"failed",
-            "At the end of a round: its transactions that failed with one code and message. "
-            "Messages that differ only in names and numbers count as one. The node is the first "
-            "client that had the failure.", {
+            "Written at the end of a round, once for each code and error message with which "
+            "transactions failed. Error messages that differ only in names and numbers share a "
+            "row. The node is the first client that had the failure.", {
             {"round", "Label of the round."},
             {"count", "Number of transactions."},
             {"code", "Their code, as in transactions.csv."},
             {"cause", "The first of their error messages. Empty if there is none."}}},
         {"refused", "A peer refused a proposal or a block.", {
-            {"channel", "The channel. Empty if a proposal names none."},
+            {"channel", "The channel. Empty if the proposal names no channel."},
             {"cause", "The reason."}}},
         {"rejected",
             "A peer marked a transaction invalid. Read conflicts are in conflicts.csv instead.", {
             {"channel", "The channel."},
             {"code", "The TxValidationCode."}}},
         {"private-data-late",
-            "A peer held up a block for a second or more until it had pulled the block's private "
-            "data.", {
+            "A peer delayed a block's commit by a second or more while it pulled the block's "
+            "private data.", {
             {"channel", "The channel."},
             {"seconds", "How long the block waited."}}},
         {"private-data-missing",
-            "A peer stopped pulling, and commits a block without private data that it is entitled "
-            "to.", {
+            "A peer gave up pulling private data that it is entitled to, and commits the block "
+            "without that data.", {
             {"channel", "The channel."},
             {"count", "Number of missing write sets, one per transaction and collection."},
             {"seconds", "How long the block waited."}}},
@@ -307,8 +312,8 @@ DescribeFabric()
         {"forked",
             "A peer committed a block that differs from the one that the orderers agreed on.", {
             {"channel", "The channel."}}},
-        {"compromise", "An orderer started to lie."},
-        {"compromise-ended", "The orderer stopped lying."},
+        {"compromise", "A compromised orderer started to deceive peers or clients."},
+        {"compromise-ended", "The compromised orderer behaves correctly again."},
         {"forge-endorsement", "The client started to forge endorsements."},
         {"forge-endorsement-ended", "The client stopped forging endorsements."},
         {"replay", "The client started to submit every valid transaction once more."},
@@ -325,7 +330,8 @@ DescribeFabric()
             {"channel", "The channel."},
             {"cause", "The error message."}}},
         {"consenter-added",
-            "The administrator saw the addition take effect on a channel, up to a second late.", {
+            "The orderer was added to a channel's consenters. The event is written when the "
+            "administrator notices, up to a second later.", {
             {"channel", "The channel."},
             {"count", "Number of consenters now."}}},
         {"remove-consenter", "The administrator was asked to remove this orderer."},
@@ -333,7 +339,8 @@ DescribeFabric()
             {"channel", "The channel."},
             {"cause", "The error message."}}},
         {"consenter-removed",
-            "The administrator saw the removal take effect on a channel, up to a second late.", {
+            "The orderer was removed from a channel's consenters. The event is written when the "
+            "administrator notices, up to a second later.", {
             {"channel", "The channel."},
             {"count", "Number of consenters now."}}},
     };
@@ -370,11 +377,11 @@ TransactionRow::Describe()
         "one.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("round", &Row::round, "",
-            "Label of the round, or platform, devices or keyVerification for the transactions of "
-            "those sections."),
+            "Label of the round. For a transaction outside the workload, the section that sent it: "
+            "platform, devices or keyVerification."),
         Column("id", &Row::id, "", "Index of the transaction in the round, from 0."),
         Column("client", &Row::client, "", "The sender."),
-        Column("operation", &Row::operation, "", "The operation that it calls."),
+        Column("operation", &Row::operation, "", "The operation that the transaction calls."),
         Column("kind", &Row::kind, "", "write (ordered) or read (evaluated by one peer)."),
         Column("submit_s", &Row::submitted, "s", "When the client started the transaction."),
         Column("endorsed_s", &Row::endorsed, "s", "When Endorse returned."),
@@ -383,7 +390,7 @@ TransactionRow::Describe()
             "lose it."),
         Column("committed_s", &Row::committed, "s",
             "When CommitStatus returned or, with fabric-network, the commit event arrived. That "
-            "event can overtake the acknowledgement."),
+            "event can arrive before Submit is acknowledged."),
         Column("end_s", &Row::ended, "s", "When the transaction ended."),
         Column("latency_s", &Row::latency, "s", "Time from submit_s to end_s."),
         Column("block", &Row::block, "",
@@ -419,11 +426,13 @@ BlockRow::Describe()
         Column("transactions", &Row::transactions, "",
             "Number of transactions, including invalid ones and those of real programs."),
         Column("bytes", &Row::bytes, "B", "Size of the block at a peer."),
-        Column("cut_s", &Row::cut, "s", "When the leader cut it."),
+        Column("cut_s", &Row::cut, "s", "When the leading orderer cut the block."),
         Column("agreed_s", &Row::agreed, "s",
             "When the first orderer knew that consensus was reached."),
-        Column("first_commit_s", &Row::firstCommit, "s", "When the first peer had committed it."),
-        Column("last_commit_s", &Row::lastCommit, "s", "When the last peer had committed it."),
+        Column("first_commit_s", &Row::firstCommit, "s", "When the first peer had committed the "
+                                                         "block."),
+        Column("last_commit_s", &Row::lastCommit, "s", "When the last peer had committed "
+                                                       "the block."),
     });
     // clang-format on
     return table;
@@ -445,7 +454,8 @@ QueryRow::Describe()
         Column("collection", &Row::collection, "",
             "The private data collection. Empty for the public state."),
         Column("function", &Row::function, "", "The function that the client called."),
-        Column("query", &Row::query, "", "The selector and the sort, with ? for each value."),
+        Column("query", &Row::query, "", "The query's selector and sort order. Each value is "
+                                         "replaced by ?."),
         Column("index", &Row::index, "",
             "Name of the index that CouchDB used. Empty if it used none."),
         Column("examined", &Row::examined, "", "Number of documents that CouchDB examined."),
@@ -463,16 +473,17 @@ ConflictRow::Describe()
     using Row = ConflictRow;
     // clang-format off
     static const auto table = DescribeTable("conflicts", ResultTable::Join::APPEND,
-        "One row per attempt at a transaction whose client was notified of a read conflict.", {
+        "One row per read conflict that was reported to a client. A retried transaction can have "
+        "several rows.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("time_s", &Row::time, "s", "When the client was notified."),
         Column("round", &Row::round, "", "Round of the transaction, as in transactions.csv."),
         Column("id", &Row::id, "", "Index of the transaction, as in transactions.csv."),
         Column("attempt", &Row::attempt, "", "Number of the attempt, from 1."),
         Column("client", &Row::client, "", "The sender."),
-        Column("operation", &Row::operation, "", "The operation that it calls."),
+        Column("operation", &Row::operation, "", "The operation that the transaction calls."),
         Column("channel", &Row::channel, "", "Channel of the transaction."),
-        Column("block", &Row::block, "", "Number of the block that has the attempt."),
+        Column("block", &Row::block, "", "Number of the block that contains this attempt."),
         Column("code", &Row::code, "",
             "MVCC_READ_CONFLICT for a key, PHANTOM_READ_CONFLICT for a range."),
         Column("key", &Row::key, "",
@@ -486,7 +497,8 @@ ConflictRow::Describe()
             "earlier-block."),
         Column("collection", &Row::collection, "",
             "Private data collection of the key. Empty for the public state. Blocks contain only "
-            "a private key's hash; the column key has the key if any peer has seen it."),
+            "the hash of a key in a collection, but the column key shows the key itself if any "
+            "peer has seen it."),
     });
     // clang-format on
     return table;
@@ -498,51 +510,54 @@ DisagreementRow::Describe()
     using Row = DisagreementRow;
     // clang-format off
     static const auto table = DescribeTable("disagreements", ResultTable::Join::APPEND,
-        "One row per peer whose result of a proposal differs from that of the first peer that "
-        "executed it.", {
+        "One row per endorser that disagreed: its result differs from the result of the first peer "
+        "that executed the same proposal.", {
         Column("run", &Row::run, "", "Number of the run."),
-        Column("time_s", &Row::time, "s", "When the other peer had its result."),
+        Column("time_s", &Row::time, "s", "When other_peer finished executing the proposal."),
         Column("round", &Row::round, "",
             "Round of the transaction, as in transactions.csv. This and the next five columns "
             "are empty for a real program's transaction."),
         Column("id", &Row::id, "", "Index of the transaction, as in transactions.csv."),
         Column("attempt", &Row::attempt, "", "Number of the attempt, from 1."),
         Column("client", &Row::client, "", "The sender."),
-        Column("operation", &Row::operation, "", "The operation that it calls."),
+        Column("operation", &Row::operation, "", "The operation that the transaction calls."),
         Column("code", &Row::code, "",
-            "How the attempt ended. It can be VALID if enough other peers agreed."),
+            "How the attempt ended. The code can be VALID if enough other peers agreed."),
         Column("transaction", &Row::transaction, "", "The transaction ID."),
         Column("channel", &Row::channel, "", "Channel of the transaction."),
         Column("chaincode", &Row::chaincode, "", "The chaincode that was called."),
         Column("function", &Row::function, "", "The function that was called."),
         Column("cause", &Row::cause, "",
-            "chaincode: it is not deterministic, since both peers read the same state. "
-            "block-height: one peer had committed a change to what both read. private-data: one "
-            "peer lacks a private value. unknown: the read set does not show all that was read, "
-            "and that may have differed."),
+            "Why the results differ. chaincode: both peers read the same state, so the chaincode "
+            "is not deterministic. block-height: only one peer had committed a change to a key "
+            "that both read. private-data: one peer lacks a private value. unknown: the chaincode "
+            "read data that is not in the read set, so the peers may have read different values."),
         Column("difference", &Row::difference, "",
-            "The first of these that differs: read-version, range-results, status, written-value "
-            "or private-hash, written-keys, key-policy, read-keys, range-bounds, event, "
-            "response, chaincode-version, other."),
+            "The first part of the results that differs, in this order: read-version, "
+            "range-results, status, written-value or private-hash, written-keys, key-policy, "
+            "read-keys, range-bounds, event, response, chaincode-version, other."),
         Column("namespace", &Row::owner, "",
-            "The chaincode that owns the key. Empty for a status, an event and a response."),
+            "The chaincode that owns the key. Empty if the difference is in a status, an event or "
+            "a response."),
         Column("collection", &Row::collection, "",
             "The key's private data collection. Empty for a public key."),
         Column("key", &Row::key, "",
-            "The key, the start of the range or the name of the event, escaped as in "
-            "conflicts.csv and clipped to 200 bytes. A private key appears as its hash, unless "
-            "it is an argument of the call."),
+            "The key, the start of the range or the name of the event, escaped as in conflicts.csv "
+            "and clipped to 200 bytes. A key in a private data collection appears as its hash, "
+            "unless it is an argument of the call."),
         Column("peer", &Row::peer, "", "The peer that executed the proposal first."),
-        Column("height", &Row::height, "", "Number of blocks in its ledger at that time."),
+        Column("height", &Row::height, "", "Number of blocks in that peer's ledger when it "
+                                           "executed the proposal."),
         Column("value", &Row::value, "",
-            "What it had: the value, version, status or policy, or a key that only it used. At "
-            "most 80 bytes around the first difference, escaped like the key."),
+            "The value, version, status or policy on the first peer, or a key that only this peer "
+            "used. The cell shows at most 80 bytes around the first difference, escaped like the "
+            "column key."),
         Column("other_peer", &Row::otherPeer, "", "The peer whose result differs."),
         Column("other_height", &Row::otherHeight, "",
             "Number of blocks in the other peer's ledger."),
-        Column("other_value", &Row::otherValue, "", "What the other peer had."),
+        Column("other_value", &Row::otherValue, "", "The corresponding value on other_peer."),
         Column("differences", &Row::differences, "",
-            "Number of all differences between the two results."),
+            "Total number of differences between the two results."),
     });
     // clang-format on
     return table;

@@ -28,9 +28,9 @@ LedgerCourse::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<LedgerCourse>()
             .AddAttribute("SettleTime",
-                          "Startup delay, which is applied twice: for the channels to start before "
-                          "the chaincode is defined, and for the peers to become idle before the "
-                          "workload starts.",
+                          "Startup delay. The run waits this long twice: before it defines the "
+                          "chaincode, so that the channels can start, and before the workload, so "
+                          "that the peers can become idle.",
                           TimeValue(Seconds(5)),
                           MakeTimeAccessor(&LedgerCourse::m_settleTime),
                           MakeTimeChecker(Time()))

@@ -137,7 +137,9 @@ KeyExperiment::GetTypeId()
                           MakeStringChecker())
             .AddAttribute("Qos",
                           "MQTT quality of service (QoS) of the devices' messages. It is also the "
-                          "default for the groups in traffic and for device programs.",
+                          "default for device programs, and for publishers and subscribers in "
+                          "traffic. A client in traffic uses a persistent session at QoS 1 and 2, "
+                          "and a clean session at QoS 0.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&KeyExperiment::m_qos),
                           MakeUintegerChecker<uint8_t>(0, 2));

@@ -60,12 +60,12 @@ DescribeKeyVerification()
         Attribute("keyVerification.verification.timeToLive", "CachedVerification", "TimeToLive")
             .OnlyWith({cached}),
         Own("keyVerification.verification.underlying", Form::CHOICE, "broadcast",
-            "Strategy that the strategy cached uses on a cache miss.")
+            "With the type cached: the strategy that verifies a key on a cache miss.")
             .WithChoices({"broadcast", "quorum", "digest", "ledger"}).OnlyWith({cached})
             .OrOwn(OWN_VERIFICATIONS.kind),
         Structure("keyVerification.pairs", Shape::OWN, "a list of pairs",
-            "Pairs of sender and recipient, which the rounds use in turn; with sscp, pairs of "
-            "sender and topic. Default: random pairs."),
+            "Pairs of sender and recipient. Each round uses the next pair. With sscp, each pair is "
+            "a sender and a topic. Default: random pairs."),
         Structure("keyVerification.topics", Shape::LIST,
             "a list of topics such as [{ name: A, subscribers: [1, 2] }], or count and "
             "subscribersPerTopic",
@@ -157,7 +157,8 @@ DescribeKeyVerification()
         {"key-mismatch", "A verification found a different key."},
         {"answer-missing", "A device did not answer a verification in time."},
         {"undeliverable",
-            "Data could not be sent or did not arrive, or a topic to subscribe to was unknown."},
+            "Data could not be sent or did not arrive, or a device tried to subscribe to an "
+            "unknown topic."},
         {"tampered-send-caught",
             "The device tried to send with a false copy of a key. Verification failed, and "
             "nothing was sent."},
@@ -166,7 +167,8 @@ DescribeKeyVerification()
         {"request-refused", "The broker refused an SSCP request of this client.", {
             {"cause", "The reason."}}},
         {"replay-accepted", "The node accepted a replayed message."},
-        {"replay-refused", "The node refused a replayed message, or the attacker."},
+        {"replay-refused", "The node refused a replayed message, or refused to admit "
+                           "the attacker."},
         {"sybil-accepted", "The broker registered a fake device."},
         {"sybil-refused", "The broker did not admit the attacker or a fake device."},
         {"flood-accepted", "The broker accepted all messages of a flood."},
@@ -205,7 +207,8 @@ OperationRow::Describe()
         Column("source", &Row::source, "",
             "The device that started the operation, or the attacker."),
         Column("target", &Row::target, "",
-            "The device or topic that it concerns, all, or the victim of the attack."),
+            "The device or topic that the operation concerns, or the word all. For an attack, the "
+            "victim."),
         Column("devices", &Row::devices, "",
             "Number of devices that take part, including the source. For topic-register, the "
             "recipients of the broadcast."),
@@ -229,8 +232,9 @@ OperationRow::Describe()
             "Number of answers that reported a different key, plus one if the sender's "
             "verification strategy found a difference itself."),
         Column("bytes", &Row::bytes, "B",
-            "The operation's MQTT packets to and from the broker; with TLS, its TLS records. An "
-            "announcement of several keys counts with the first of them."),
+            "The operation's MQTT packets to and from the broker; with TLS, its TLS records. If "
+            "the broker announces several keys together, those bytes count toward the registration "
+            "of the first key."),
     });
     // clang-format on
     return table;
@@ -258,7 +262,8 @@ MessageRow::Describe()
             "Identifies a verification together with the data sent after it: device1#2 is the "
             "second exchange of device 1."),
         Column("detail", &Row::detail, "",
-            "Whose key, which topic or which answer the message carries."),
+            "Depends on the message type: the key's owner, the topic, the recipient of data, or "
+            "the responding device and its answer (Check or Error)."),
         Column("bytes", &Row::bytes, "B", "Size of the MQTT packet."),
     });
     // clang-format on

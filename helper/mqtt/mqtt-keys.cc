@@ -39,8 +39,8 @@ DescribeMqtt()
         Attribute("mqtt.maxConnections", "MqttBroker", "MaxConnections"),
         Own("mqtt.listenBacklog", Form::COUNT, "0",
             "Size of the listen backlog: the number of connections that can wait for the broker to "
-            "accept them (Linux allows one more). Additional clients get no response until their "
-            "TCP retransmits. mosquitto 2.0 uses 100. 0: no limit.").FromZero(),
+            "accept them (Linux allows one more). Additional clients get no response, and must "
+            "wait for a TCP retransmission. mosquitto 2.0 uses 100. 0: no limit.").FromZero(),
         Attribute("mqtt.acceptCost", "ListenBacklog", "AcceptCost")
             .OnlyWith({{"mqtt.listenBacklog", "0", true}}),
         Attribute("mqtt.maxInflightMessages", "MqttBroker", "MaxInflightMessages")
@@ -93,12 +93,12 @@ DescribeMqtt()
             {"peer", "The client. Empty if it has no identifier yet."},
             {"cause", "The reason."}}},
         {"message-dropped",
-            "A broker or bridge had no room for a message: the first ten for a client have a "
-            "row each, and a final row counts the rest. Or a client or bridge dropped messages "
-            "of QoS 0 while it had no connection.", {
+            "A broker or bridge dropped a message because its queue was full. The first ten drops "
+            "for each recipient have a row each, and a final row counts the rest. The event also "
+            "reports QoS 0 messages that a client or bridge dropped while it was disconnected.", {
             {"peer",
-                "The recipient for which there was no room. Empty for messages dropped without a "
-                "connection."},
+                "The recipient whose queue was full. Empty for messages dropped "
+                "while disconnected."},
             {"count", "Number of messages."}}},
         {"backlog-overflow",
             "At the end of the run: the broker's listen backlog was full, so it dropped "
@@ -132,7 +132,8 @@ BalanceRow::Describe()
             "Why the messages were lost, or what blocks them if they are in flight. Otherwise "
             "empty."),
         Column("node", &Row::node, "",
-            "The client on whose connection they were lost or are blocked. Otherwise empty."),
+            "The client on whose connection the messages were lost or are blocked. "
+            "Otherwise empty."),
         Column("count", &Row::count, "", "Number of messages."),
     });
     // clang-format on

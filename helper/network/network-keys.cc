@@ -49,15 +49,17 @@ DescribeNetwork()
             .OnlyWith({{"network.topology.type", "tree"}}),
         Structure("network.topology.sites", Shape::LIST,
             "a list of sites such as [{ name: Berlin, nodes: [broker, peer*] }]",
-            "List of sites, each with a name and nodes (topology sites).").OnlyWith({sites}),
+            "List of sites, each with a name and nodes (for the topology "
+            "type sites).").OnlyWith({sites}),
         Own("network.topology.sites[].name", Form::TEXT, "", "Name of the site.").Required(),
         Structure("network.topology.sites[].nodes", Shape::NODES, globs,
             "Names, globs or roles of the nodes at the site. A node belongs to the first site that "
             "matches.").Required(),
         Structure("network.topology.delays", Shape::OWN,
             "a symmetric matrix of times, one row for each site, or one time for all pairs",
-            "One-way delays between the sites (topology sites): one time for all pairs of sites, "
-            "or a symmetric matrix such as [[0ms, 10ms], [10ms, 0ms]].").OrSingle(Form::TIME)
+            "One-way delays between the sites (for the topology type sites): one time for all "
+            "pairs of sites, or a symmetric matrix such as [[0ms, 10ms], "
+            "[10ms, 0ms]].").OrSingle(Form::TIME)
             .OnlyWith({sites}),
         Own("network.link.profile", Form::TEXT, "",
             "Link profile: wifi, 802.15.4, lte-m, nb-iot, lorawan-backhaul, a file, or none. Other "
@@ -74,8 +76,9 @@ DescribeNetwork()
         Attribute("network.link.rate", "NetworkTopology", "LinkRate"),
         Attribute("network.link.delay", "NetworkTopology", "LinkDelay"),
         Own("network.link.delayCost", Form::TIME, "0s",
-            "CPU time per packet, on a core of speed 1, of a program that emulates the link delay "
-            "on the node's own host, as in some testbeds. 0: there is no such program."),
+            "Some testbeds emulate the link delay with a program on the node's own host. This key "
+            "is that program's CPU time per packet, on a core of speed 1. 0: there is no such "
+            "program."),
         Attribute("network.link.loss", "NetworkTopology", "LinkLoss"),
         Attribute("network.link.queue", "NetworkTopology", "LinkQueue"),
         Attribute("network.trunk.rate", "NetworkTopology", "TrunkRate"),
@@ -122,14 +125,15 @@ DescribeNetwork()
             "Hosts (machines) that the nodes run on. An entry that is named after a role, such as "
             "device or broker, applies to all nodes with that role."),
         Structure("hosts.*.nodes", Shape::NODES, globs,
-            "Names or globs of the nodes on this host. A host that is named after a role has the "
-            "nodes with that role instead.").Optional(),
+            "Names or globs of the nodes on this host. If the host is named after a role, it runs "
+            "the nodes with that role instead.").Optional(),
         Own("hosts.*.profile", Form::TEXT, "",
             "Crypto profile of the host. Default: crypto.profile.").As(Shape::PROFILE),
         Attribute("hosts.*.cores", "Host", "Cores"),
         Attribute("hosts.*.speed", "Host", "Speed"),
         Own("hosts.*.shared", Form::FLAG, "false",
-            "true: all these nodes share one machine. false: each node has its own machine."),
+            "true: all nodes of this entry share one machine. false: each node has its "
+            "own machine."),
         Own("hosts.*.scheduling", Form::CHOICE, "",
             "CPU scheduling policy. fifo: tasks run in order of arrival. fair: processes get equal "
             "shares of the cores. Default: fair for a ledger's clients, peers and orderers, and "

@@ -29,9 +29,10 @@ DescribePlatform()
             "How long applications request services. They start when all providers have "
             "registered.").AtLeast(NanoSeconds(1)),
         Own("platform.startSpread", Form::TIME, "1s",
-            "Each provider starts to register after a random delay, drawn uniformly between 0 and "
-            "this value. The delay starts when the chaincode can be invoked and all nodes have "
-            "enrolled. Cameras start to publish after such a delay from the start of the run."),
+            "Each provider (a device that offers services) starts to register after a random "
+            "delay, drawn uniformly between 0 and this value. The delay starts when the chaincode "
+            "can be invoked and all nodes have enrolled. Cameras start to publish after a delay "
+            "from the same range, measured from the start of the run."),
         Own("platform.patience", Form::TIME, "60s",
             "Inactivity timeout during startup. If no further provider registers for this long, "
             "applications start without the missing providers. If no further node enrolls for this "
@@ -44,12 +45,12 @@ DescribePlatform()
         Attribute("platform.orderReads", "PlatformSdk", "OrderReads"),
         Own("platform.gateways.count", Form::COUNT, "0",
             "Number of MQTT gateways, which access the ledger on behalf of devices and "
-            "applications. Those nodes reach the gateways through an MQTT broker.")
+            "applications. The devices and applications reach the gateways through an MQTT broker.")
             .FromZero().UpTo(1000),
         Own("platform.gateways.protocol", Form::CHOICE, "mqtt",
             "Protocol between the gateways and their nodes: plain MQTT messages (mqtt), or the "
-            "protocol of the section keyVerification (mtp or sscp). With mtp or sscp, they become "
-            "additional devices of that protocol.")
+            "protocol of the section keyVerification (mtp or sscp). With mtp or sscp, the gateways "
+            "and their nodes take part in key verification as additional devices.")
             .WithChoices({"mqtt", "mtp", "sscp"}).OnlyWith({hasGateways}),
         Attribute("platform.gateways.qos", "GatewayLink", "Qos").OnlyWith({hasGateways}),
         Attribute("platform.gateways.batchSize", "PlatformGateway", "BatchSize")
@@ -59,8 +60,8 @@ DescribePlatform()
             .OnlyWith({{"platform.gateways.batchSize", "1", true}}),
         Own("platform.gateways.maxCalls", Form::COUNT, "0",
             "Maximum number of concurrent ledger calls per gateway; additional messages are queued "
-            "at the gateway. A service request counts as two calls. 0: the gateways that use the "
-            "same peer share four fifths of fabric.limits.gatewayService.")
+            "at the gateway. A service request counts as two calls. 0: the limit is 80 % of "
+            "fabric.limits.gatewayService, divided among the gateways that use the same peer.")
             .FromZero().UpTo(1'000'000),
         Structure("platform.gateways.topics", Shape::RULES, "a rule, or a list of them",
             "A rule, or a list of rules, for forwarding messages from ordinary publishers, such as "
@@ -99,12 +100,12 @@ DescribePlatform()
             .OrOwn(OWN_HANDLERS.kind).OnlyWith({{"storage", "none"}}),
         OwnParameters("platform.providers[].parameters", "the handler plug-in"),
         Own("platform.providers[].asks", Form::TEXT, "",
-            "Name of another service that each device requests after it has acted and before it "
-            "responds. Default: none."),
+            "Name of another service that a device calls while it handles a request, after acting "
+            "and before responding. Default: none."),
         Own("platform.providers[].storage", Form::CHOICE, "none",
-            "Storage server that runs on the device, and to which its services grant access. "
-            "streaming: the server of storage.streaming. none: there is no such server, and a "
-            "request takes computeTime and actTime.")
+            "Storage server that runs on the device. The device's services grant access to this "
+            "server. streaming: the server of storage.streaming. none: there is no such server, "
+            "and a request takes computeTime and actTime.")
             .WithChoices({"none", "streaming"}),
         Own("platform.providers[].leavesAfter", Form::TIME, "0s",
             "Time at which the devices deregister, measured from when applications start to send "
@@ -145,10 +146,10 @@ DescribePlatform()
     };
     section.events = {
         {"alter-data",
-            "Somebody started to alter the off-chain data that this application stores."},
+            "An attacker started to alter the off-chain data that this application stores."},
         {"data-refused",
-            "The device refused off-chain data that is missing, altered, not sealed for it, or "
-            "not signed by a member of the ledger's organizations.", {
+            "The device refused off-chain data that is missing, altered, not encrypted for this "
+            "device, or not signed by a member of the ledger's organizations.", {
             {"cause", "The reason."}}},
     };
     // clang-format on
@@ -237,7 +238,7 @@ RequestRow::Describe()
             "When the registry had confirmed to the application, or its gateway, that the "
             "service exists."),
         Column("stored_s", &Row::stored, "s",
-            "When the off-chain data, if any, was stored, and the request referred to it."),
+            "When the request's off-chain data, if any, had been stored."),
         Column("requested_s", &Row::requested, "s",
             "When the request was endorsed, and submitted for ordering."),
         Column("request_ordered_s", &Row::requestOrdered, "s",
@@ -251,8 +252,8 @@ RequestRow::Describe()
         Column("retrieved_s", &Row::retrieved, "s",
             "When the device had fetched and verified the off-chain data."),
         Column("acted_s", &Row::acted, "s",
-            "When the device had acted, and had the response of any service that it requested in "
-            "turn."),
+            "When the device had carried out the request. If the device calls another service, "
+            "this includes the wait for that service's response."),
         Column("responded_s", &Row::responded, "s",
             "When the response was endorsed, and submitted for ordering."),
         Column("response_ordered_s", &Row::responseOrdered, "s",
@@ -271,8 +272,8 @@ RequestRow::Describe()
             "status), unavailable (the service was not registered), timeout (no response "
             "arrived) or failed (a transaction failed, or the requester crashed)."),
         OrNumber(Column("code", &Row::code, "",
-            "The device's status, Fabric's code for the failed transaction, RESPONSE_NOT_FOUND "
-            "or CRASHED. Python reads the column as numbers if it has only statuses.")),
+            "The device's status, Fabric's code for the failed transaction, RESPONSE_NOT_FOUND or "
+            "CRASHED. If the column contains only device statuses, Python reads it as numbers.")),
     });
     // clang-format on
     return table;

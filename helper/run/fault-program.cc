@@ -65,9 +65,9 @@ DescribeFaultSchedule()
         Own(FAULT_PROGRAM,
             Form::TEXT,
             "",
-            "Plug-in that injects crashes and link failures, in addition to those in faults. It "
-            "starts at the moment from which the times in faults are measured. Short form: "
-            "`faultSchedule: plant:storm`.")
+            "Plug-in that injects crashes and link failures, in addition to those in faults. The "
+            "plug-in starts at the same moment as a fault with at: 0s. Short form: `faultSchedule: "
+            "plant:storm`.")
             .OrOwn(OWN_FAULT_SCHEDULES.kind),
         OwnParameters("faultSchedule.parameters", "the program"),
     };

@@ -55,8 +55,8 @@ DescribeResults()
         {"connection-restored", "The node has re-established a lost connection.", {
             {"peer", "The other end, as in connection-lost."}}},
         {"given-up",
-            "The run stopped waiting after a timeout or limit. detail says what it was waiting "
-            "for."},
+            "The run stopped waiting after a timeout or limit. The column detail says what it was "
+            "waiting for."},
         {"log",
             "A device program, or a script that runs the simulation, logged the text in detail."},
     };
@@ -81,8 +81,8 @@ ResourceRow::Describe()
         Column("host", &Row::host, "", "Host that the node runs on."),
         Column("node", &Row::node, "", "Name of the node or process."),
         Column("role", &Row::role, "",
-            "Role of the node. A programmed device has its group's name, and system is a host's "
-            "background load."),
+            "Role of the node. A programmed device's role is the name of its group. The role "
+            "system stands for a host's background load."),
         Column("cpu_util", &Row::utilization, "",
             "CPU utilization of the host, from 0 to 1, including everything else that runs on "
             "it."),
@@ -97,16 +97,17 @@ ResourceRow::Describe()
         Column("process_cpu_s", &Row::process, "s",
             "CPU time of the node's own processes. Empty if it has none."),
         Column("idle_j", &Row::idle, "J",
-            "Energy at the host's idle power, including while a program is down. Empty if the "
-            "host has no figure for it."),
+            "Energy at the host's idle power, including while a program is down. Empty if that "
+            "power is not known for the host."),
         Column("busy_j", &Row::busy, "J",
-            "Additional energy of busy cores. Nodes that share a host get equal shares of this "
-            "and of idle_j. Empty if the host has no figure for it."),
+            "Additional energy of busy cores. On a shared host, busy_j and idle_j are divided "
+            "equally among the nodes. Empty if that power is not known for the host."),
         Column("radio_j", &Row::radio, "J",
-            "Energy of the radio, from the link profile or, without one, from the host's energy "
-            "per byte, which excludes listening. Empty if there is neither."),
+            "Energy of the radio, computed from the link profile. Without a link profile, it is "
+            "computed from the host's energy per byte, and excludes listening. Empty if neither is "
+            "known."),
         Column("energy_j", &Row::energy, "J",
-            "Sum of idle_j, busy_j and radio_j. Empty unless the first two are known."),
+            "Sum of idle_j, busy_j and radio_j. Empty unless idle_j and busy_j are known."),
         Column("measured_s", &Row::measured, "s",
             "Duration of the row, excluding time in which the run only waited for a timeout. Rows "
             "with 0 are excluded from means."),
@@ -121,8 +122,8 @@ LoadRow::Describe()
     using Row = LoadRow;
     // clang-format off
     static const auto table = DescribeTable("load", ResultTable::Join::BUSIEST,
-        "One row per sample of one kind of resource, across the nodes of one role. Idle "
-        "resources have no row.", {
+        "One row per sample, kind of resource and role. Each row summarizes all nodes of the role. "
+        "Idle resources have no row.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("begin_s", &Row::begin, "s", "Start of the sample."),
         Column("time_s", &Row::time, "s", "End of the sample."),
@@ -140,9 +141,9 @@ LoadRow::Describe()
         Column("queue", &Row::queue, "",
             "The node with the longest queueing delay at time_s. Empty if nothing waited."),
         Column("wait_s", &Row::wait, "s",
-            "Queueing delay of the node in the column queue. For a core, disk or link, it is the "
-            "work ahead of a new arrival, which may extend beyond the end of the run. For an inbox "
-            "or outbox, it is the age of the oldest message."),
+            "Queueing delay of the node in the column queue. For a core, disk or link, it is how "
+            "long a new task or packet would have to wait, even if the run ends before then. For "
+            "an inbox or outbox, it is the age of the oldest message."),
     });
     // clang-format on
     return table;

@@ -157,7 +157,9 @@ ReadNodeFaults(ScenarioFields& scenario, const ScenarioParts& parts)
         const Time until = entry.Find("until") ? entry.GetTime("until") : Time();
         if (entry.Find("until") && until <= entry.GetTime("at"))
         {
-            entry.Refuse("until", "a time after its start, at " + entry.GetText("at"));
+            entry.Refuse("until",
+                         "an end time (not a duration) later than the start at " +
+                             entry.GetText("at"));
         }
         if (!HasNodes(type))
         {

@@ -34,7 +34,7 @@ DescribeServe()
 {
     using namespace keytable;
     SectionDescription section{"serve", {}};
-    const auto node = "Guest node at which the real programs enter the simulated network: guest1, "
+    const auto node = "Simulated node from which the real programs' connections start: guest1, "
                       "guest2 … It uses network.link, unless an entry of network.links overrides "
                       "that.";
     // clang-format off
@@ -52,8 +52,8 @@ DescribeServe()
         Own("serve.fabric[].peer", Form::TEXT, "peer*",
             "Peer that the port leads to. A glob opens one port per matching peer."),
         Own("serve.realBroker", Form::FLAG, "false",
-            "Whether the node broker forwards its connections to a real broker. The option "
-            "--broker sets this key."),
+            "Whether the simulated node named broker forwards its connections to a real broker. "
+            "The option --broker sets this key."),
         Own("serve.duration", Form::TIME, "0s",
             "Simulated time for which the ports stay open. Default: until Ctrl-C or timeLimit.")
             .Optional(),
@@ -136,7 +136,8 @@ GuestRow::Describe()
         Column("protocol", &Row::protocol, "",
             "Protocol of the port: mqtt, fabric (a peer), orderer or ca."),
         Column("node", &Row::node, "", "The simulated node from which the connection starts."),
-        Column("server", &Row::server, "", "The server that it leads to; real for a real broker."),
+        Column("server", &Row::server, "", "The server that the connection leads to, or the word "
+                                           "real for a real broker."),
         Column("opened_s", &Row::opened, "s", "When the connection was opened."),
         Column("ended_s", &Row::ended, "s", "When it ended."),
         Column("end", &Row::end, "",

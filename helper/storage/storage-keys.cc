@@ -45,8 +45,9 @@ DescribeObjectStore()
     // clang-format off
     section.keys = {
         Own("storage.objects.nodes", Form::COUNT, "1",
-            "Number of servers of an IPFS-like object store, named store1, store2 … The store "
-            "nodes of devices and applications discover each other through these servers.")
+            "Number of servers of an IPFS-like object store, named store1, store2 … Devices and "
+            "applications run their own store nodes, which discover each other through these "
+            "servers.")
             .UpTo(1000),
         Own("storage.objects.pinTime", Form::TIME, "0s",
             "How long an application's node pins the data that it has added. After that, the data "
@@ -102,12 +103,13 @@ DescribeQueue()
             "The consumer was assigned partitions. A device's first assignment is omitted.", {
             {"count", "Number of partitions."}}},
         {"records-lost",
-            "At the end of the run: acknowledged records that the leaders lack. Without "
-            "readers, the event appears only if records were lost.", {
+            "At the end of the run: acknowledged records that are missing from the partition "
+            "leaders' logs. If there are no readers (storage.queue.readers), the event appears "
+            "only if records were lost.", {
             {"count", "Number of records lost."}}},
         {"records-read",
-            "At the end of the run: what the readers read. detail also says how many records "
-            "they read more than once.", {
+            "At the end of the run: the number of records that the readers (storage.queue.readers) "
+            "consumed. The column detail also says how many they consumed more than once.", {
             {"count", "Number of different records."},
             {"seconds", "Maximum latency from producer to reader."}}},
     };
@@ -156,7 +158,8 @@ DescribeStreaming()
         {"replay-token",
             "The application started to play streams with the tokens of other viewers."},
         {"token-stolen",
-            "The attacker used a token before its viewer did. detail names the stream."},
+            "The attacker used a viewer's access token before the viewer did. detail names the "
+            "stream."},
     };
     // clang-format on
     section.tables = {StreamRow::Describe()};

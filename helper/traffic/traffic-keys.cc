@@ -52,14 +52,14 @@ DescribeTraffic()
     };
     section.events = {
         {"telemetry-lost",
-            "At the end of a run with outages: the messages that this subscriber lost for one "
-            "cause.", {
+            "At the end of a run with outages: the number of messages that this subscriber lost, "
+            "with one row per cause.", {
             {"count", "Number of messages."},
             {"cause", "The cause, as in balance.csv."}}},
         {"telemetry-heard",
-            "At the end of the run, for each outage: the recovery time, after which messages of "
-            "all affected publishers arrived again. The node is the first one that had the "
-            "outage.", {
+            "At the end of the run, for each outage: the recovery time, until messages from all "
+            "affected publishers arrived again. The column node names the first node of "
+            "the outage.", {
             {"seconds",
                 "Recovery time from the end of the outage, rounded to milliseconds. Empty if some "
                 "publishers never recovered."}}},
@@ -102,16 +102,16 @@ TelemetryRow::Describe()
             "Time from sent_s to received_s. Empty unless the outcome is ok."),
         Column("outcome", &Row::outcome, "", "ok, lost or in-flight (at the end of the run)."),
         Column("to_broker_s", &Row::toBroker, "s",
-            "Stage until the last byte first reaches the publisher's broker. Includes the "
-            "publisher's waits for a connection, for a free slot in its in-flight window, and "
-            "for TCP retransmissions."),
+            "First stage: from publishing until the complete message first reaches the publisher's "
+            "broker. Includes the publisher's waits for a connection, for a free slot in its "
+            "in-flight window, and for TCP retransmissions."),
         Column("in_broker_s", &Row::inBroker, "s",
-            "Stage until a broker last passes the message to the subscriber's connection. "
-            "Includes forwarding over bridges, time in the subscriber's queue, and waits for the "
-            "broker's CPU, for an offline subscriber and for the PUBREL of QoS 2."),
+            "Second stage: until a broker writes the message to the subscriber's connection for "
+            "the last time. Includes forwarding over bridges, time in the subscriber's queue, and "
+            "waits for the broker's CPU, for an offline subscriber and for the PUBREL of QoS 2."),
         Column("to_subscriber_s", &Row::toSubscriber, "s",
-            "Stage until the subscriber's application receives the message. At QoS 2, includes "
-            "the round trip until the broker's PUBREL arrives."),
+            "Third stage: until the subscriber's application receives the message. At QoS 2, "
+            "includes the round trip until the broker's PUBREL arrives."),
         Column("cause", &Row::cause, "", "Why the message has not arrived, as in balance.csv."),
     });
     // clang-format on

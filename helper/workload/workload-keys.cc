@@ -57,9 +57,9 @@ DescribeWorkload()
             .WithChoices({"msp_single", "msp_round_robin"}).OnlyWith({{"workload.sdk",
             "fabric-network"}}),
         Structure("workload.collectionNames", Shape::NAMES, "a list of collections such as [prices]",
-            "Private data collections of fabric.chaincode that the clients name to the discovery "
-            "service, as with addDiscoveryInterest. Without them, the clients choose endorsers by "
-            "the chaincode's policy alone.").Optional()
+            "Private data collections of fabric.chaincode that the clients include in their "
+            "discovery requests, as with addDiscoveryInterest. Without this key, the clients "
+            "choose endorsers by the chaincode's policy alone.").Optional()
             .OnlyWith({{"workload.sdk", "fabric-network"}}),
         Attribute("workload.niceness", "Process", "Niceness"),
         Attribute("workload.timeouts.evaluate", "FabricClient", "EvaluateTimeout"),
@@ -87,8 +87,8 @@ DescribeWorkload()
         Own("workload.rounds[].description", Form::TEXT, "",
             "A comment for readers of the scenario. It has no effect."),
         Own("workload.rounds[].operation", Form::TEXT, "",
-            "Operation that the round's transactions invoke: one that comes with the chaincode, or "
-            "one of workload.operations."),
+            "Operation that the round's transactions invoke. Name an operation that is predefined "
+            "for the chaincode, or an entry of workload.operations."),
         Structure("workload.rounds[].operations", Shape::OWN,
             "operations with their weights, instead of one operation",
             "Alternative to operation: a random mix of operations, each with its weight."),
@@ -97,7 +97,7 @@ DescribeWorkload()
             "round's transactions. The path is relative to workload.workspace."),
         Structure("workload.rounds[].arguments", Shape::OWN, "a map of arguments",
             "Values of the ${argument:NAME} placeholders in the operations, or the roundArguments "
-            "of the module. For a module, a text that is valid JSON stands for that value."),
+            "of the module. If a string is valid JSON, a module receives the parsed value."),
         Own("workload.rounds[].readOnly", Form::FLAG, "",
             "Overrides the readOnly setting of the round's operations."),
         Own("workload.rounds[].txNumber", Form::TEXT, "",
@@ -119,26 +119,27 @@ DescribeWorkload()
         Own("workload.maxTxDuration", Form::TIME, "0s",
             "Maximum duration of the rounds that have a txDuration. 0: no limit."),
         Own("workload.caliper", Form::TEXT, "none",
-            "Path of a Caliper benchmark file. Its workers and rounds are used instead of those of "
-            "this section.").NotSwept(),
+            "Path of a Caliper benchmark file. The file's workers and rounds replace those of the "
+            "section workload.").NotSwept(),
         Own("workload.workspace", Form::TEXT, "",
-            "Caliper's workspace: the folder that the paths of workload modules are relative to, "
-            "and in which they run. Default: the scenario's folder.").As(Shape::FILE).NotSwept(),
+            "Caliper's workspace: the folder in which workload modules run. Their paths are "
+            "relative to this folder. Default: the scenario's folder.").As(Shape::FILE).NotSwept(),
         Structure("workload.network", Shape::OWN, "a file, or its contents",
             "Path of a Caliper network file, or its contents. It names the channels, contracts and "
             "identities that workload modules use, and gives the defaults of fabric.organizations, "
             "fabric.channel and fabric.channels.").Optional().NotSwept(),
         Own("workload.moduleTimeout", Form::TIME, "60s",
-            "Real time that a workload module may compute without a pause, after which the run "
-            "fails.").AtLeast(MilliSeconds(100)).Optional(),
+            "Wall-clock timeout: the run fails if a workload module computes for this long without "
+            "a pause.").AtLeast(MilliSeconds(100)).Optional(),
         Structure("workload.modules", Shape::OWN, "a map",
-            "Describes workload modules of the Caliper file, by their paths, so that they are not "
-            "run and Node.js is not needed. A description is an operation name, a map, or a list "
-            "of maps. A map has operation or operations, and optionally when (the round arguments "
-            "for which it applies), readOnly, txPerTurn and prepare (a round that runs first)."),
+            "Descriptions that replace workload modules of the Caliper benchmark file, keyed by "
+            "the module's path. A described module is not run, so it needs no Node.js. A "
+            "description is an operation name, a map, or a list of maps. A map has operation or "
+            "operations, and optionally when (the round arguments for which it applies), readOnly, "
+            "txPerTurn and prepare (a round that runs first)."),
         Structure("workload.operations", Shape::NAMED, "a map of operations by name",
-            "Operations that rounds can invoke, in addition to those that come with the "
-            "chaincode."),
+            "Operations that rounds can invoke, in addition to the chaincode's predefined "
+            "operations."),
         Own("workload.operations.*.function", Form::TEXT, "",
             "Chaincode function that the operation invokes.").Required(),
         Structure("workload.operations.*.arguments", Shape::TEXTS,
@@ -149,12 +150,14 @@ DescribeWorkload()
             "true: the call is a query, which one peer evaluates. false: the transaction is "
             "ordered and committed."),
         Structure("workload.operations.*.transient", Shape::OWN, "a map of strings by name",
-            "Transient data: strings by name, with the same placeholders as the arguments. The "
-            "endorsers see it, but it is not part of the transaction.").Optional(),
+            "Transient data: a map from names to strings, which may contain the same placeholders "
+            "as the arguments. The endorsers see this data, but it is not part of "
+            "the transaction.").Optional(),
         Structure("workload.operations.*.endorsers", Shape::NAMES,
             "a list of MSP IDs such as [Org1MSP]",
-            "MSP IDs of the organizations that endorse the transaction. A query through a gateway "
-            "goes to one of them. Default: those that the endorsement policy needs.").Optional(),
+            "MSP IDs of the organizations that endorse the transaction. A gateway sends a query to "
+            "one of these organizations. Default: the organizations that the endorsement policy "
+            "requires.").Optional(),
         Own("workload.operations.*.chaincode", Form::TEXT, "",
             "Name of the chaincode that the operation calls, such as one of fabric.chaincodes. "
             "Default: that of fabric.chaincode."),

@@ -37,7 +37,7 @@ Disk::GetTypeId()
                           MakeTimeChecker(Time(0)))
             .AddAttribute("SyncCost",
                           "CPU time that kernel threads spend on each synchronous write, on a core "
-                          "of speed 1. They run in parallel with the write.",
+                          "of speed 1. These threads run in parallel with the write.",
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&Disk::m_syncCost),
                           MakeTimeChecker(Time(0)))

@@ -39,16 +39,17 @@ Host::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<Host>()
             .AddAttribute("Cores",
-                          "Number of CPU cores. In C++, it cannot change once work has been "
-                          "submitted. The maximum is that of Linux (arch/x86/Kconfig, NR_CPUS).",
+                          "Number of CPU cores. A C++ program cannot change the number once it has "
+                          "submitted work to the CPU. The maximum is Linux's limit "
+                          "(arch/x86/Kconfig, NR_CPUS).",
                           UintegerValue(1),
                           MakeUintegerAccessor(&Host::SetCores, &Host::GetCores),
                           MakeUintegerChecker<uint32_t>(1, 8192))
             .AddAttribute(
                 "Speed",
-                "Speed of each core, greater than 0, relative to the machine on which the CPU "
-                "times were measured (that of the crypto profile). At speed 2, a task takes half "
-                "as long. In C++, a change applies to work submitted afterward.",
+                "Speed of each core, relative to the machine on which the crypto profile's CPU "
+                "times were measured. It must be greater than 0. At speed 2, a task takes half as "
+                "long. In C++, a change applies to work submitted afterward.",
                 DoubleValue(1.0),
                 MakeDoubleAccessor(&Host::m_speed),
                 MakeDoubleChecker<double>(1e-6, 1e6))

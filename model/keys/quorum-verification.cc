@@ -27,8 +27,8 @@ QuorumVerification::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<QuorumVerification>()
             .AddAttribute("Witnesses",
-                          "Number of other devices (witnesses) that the strategy quorum asks. If "
-                          "there are fewer, it asks all.",
+                          "With the type quorum: the number of other devices (witnesses) that a "
+                          "sender asks. If there are fewer devices, the sender asks all of them.",
                           UintegerValue(16),
                           MakeUintegerAccessor(&QuorumVerification::m_count),
                           MakeUintegerChecker<uint32_t>(1));

@@ -82,8 +82,9 @@ MqttBroker::GetTypeId()
             .AddAttribute(
                 "PacketCost",
                 "CPU time for the broker to process and answer a client's packet. The default "
-                "includes socket costs, unless the host's are higher. To any other value, the "
-                "host's socket costs are added. The default is 1/37,000 s - 1/81,000 s. Source: "
+                "already includes the CPU time of socket calls; if the host's crypto profile has "
+                "higher socket costs, those apply instead. If you set this key, the host's socket "
+                "costs are added to your value. The default is 1/37,000 s - 1/81,000 s. Source: "
                 "EMQX, 'Open MQTT Benchmarking Comparison: MQTT Brokers in 2023', in which "
                 "Mosquitto 2.0.15 on AWS c5.4xlarge, with QoS 1 and 16 B payloads, saturates at "
                 "37,000 messages/s point to point and at 81,000 messages/s in a fan-out.",
@@ -93,7 +94,7 @@ MqttBroker::GetTypeId()
             .AddAttribute("DeliveryCost",
                           "CPU time for the broker to send a PUBLISH to one subscriber and process "
                           "its PUBACK. Socket costs are treated as for mqtt.packetCost. The "
-                          "default is 1/81,000 s, from the same source.",
+                          "default is 1/81,000 s, from the same source as that key's default.",
                           TimeValue(NanoSeconds(MqttCostModel::PUBLISHED_DELIVERY)),
                           MakeTimeAccessor(&MqttBroker::m_deliveryCost),
                           MakeTimeChecker(Time(0)))
@@ -109,8 +110,9 @@ MqttBroker::GetTypeId()
                           MakeTimeAccessor(&MqttBroker::m_subscribeCost),
                           MakeTimeChecker(Time(0)))
             .AddAttribute("Threads",
-                          "Number of event loops in the broker; mosquitto has 1. Each runs on its "
-                          "own core if one is free. The maximum is that of a host's cores.",
+                          "Number of event loops in the broker; mosquitto has 1. Each loop runs on "
+                          "its own core if a core is free. The maximum is the same as for a host's "
+                          "number of cores.",
                           UintegerValue(1),
                           MakeUintegerAccessor(&MqttBroker::m_threads),
                           MakeUintegerChecker<uint32_t>(1, 8192))
@@ -245,9 +247,9 @@ MqttBroker::GetTypeId()
                           MakeBooleanChecker())
             .AddAttribute("AutosaveInterval",
                           "Interval at which a broker with mqtt.persistence saves its state, "
-                          "starting when the broker starts. As in mosquitto, each interval takes 1 "
-                          "s longer. 0: the broker never saves while it runs. Default: mosquitto "
-                          "2.0, autosave_interval.",
+                          "starting when the broker starts. As in mosquitto, the actual interval "
+                          "is 1 s longer than this value. 0: the broker never saves while it runs. "
+                          "Default: mosquitto 2.0, autosave_interval.",
                           TimeValue(Seconds(1800)),
                           MakeTimeAccessor(&MqttBroker::m_autosaveInterval),
                           MakeTimeChecker(Time(0)))

@@ -447,9 +447,9 @@ MqttClient::AddConnection(TypeId tid)
             "Keep-alive interval (MQTT 5.0, 3.1.2.10). A client sends PINGREQ when it has sent "
             "nothing, or received nothing, for this long. The interval is also the timeout for "
             "PINGRESP, for CONNACK and for responses in the TLS handshake; when it expires, the "
-            "client closes the connection. CONNECT carries it rounded up to whole seconds, and a "
-            "Server Keep Alive overrides it. 0: no keep-alive. Default: that of mosquitto_sub "
-            "2.0.11.",
+            "client closes the connection. CONNECT carries the interval rounded up to whole "
+            "seconds. A Server Keep Alive from the broker overrides this key. 0: no keep-alive. "
+            "Default: that of mosquitto_sub 2.0.11.",
             TimeValue(Seconds(60)),
             MakeTimeAccessor(&MqttClient::m_keepAlive),
             MakeTimeChecker(Time(0), Seconds(UINT16_MAX)))
@@ -472,10 +472,10 @@ MqttClient::AddConnection(TypeId tid)
         .AddAttribute("ReconnectDelay",
                       "Initial delay before a client reconnects. The delay doubles with each "
                       "attempt, up to 120 s (attribute MaximumReconnectDelay), and is reset once a "
-                      "connection has been up for 30 s. 0: the client does not reconnect. It never "
-                      "reconnects after a permanent refusal or a session takeover. The delays are "
-                      "those of paho.mqtt.python 1.6 (client.py, reconnect_delay_set), and the 30 "
-                      "s are from aws-c-mqtt (mqtt5_utils.h).",
+                      "connection has been up for 30 s. 0: the client does not reconnect. A client "
+                      "never reconnects after a permanent refusal or a session takeover. The "
+                      "delays are those of paho.mqtt.python 1.6 (client.py, reconnect_delay_set), "
+                      "and the 30 s are from aws-c-mqtt (mqtt5_utils.h).",
                       TimeValue(Seconds(1)),
                       MakeTimeAccessor(&MqttClient::m_reconnectDelay),
                       MakeTimeChecker(Time(0)))

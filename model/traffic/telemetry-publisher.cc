@@ -58,7 +58,8 @@ TelemetryPublisher::GetTypeId()
                           MakeUintegerChecker<uint64_t>(ID_SIZE, 268000000))
             .AddAttribute("Qos",
                           "MQTT quality of service (QoS) of the messages. In a scenario, the "
-                          "default is mqtt.qos.",
+                          "default is mqtt.qos. The client uses a persistent session at QoS 1 and "
+                          "2, and a clean session at QoS 0.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&TelemetryPublisher::m_qos),
                           MakeUintegerChecker<uint8_t>(0, 2))

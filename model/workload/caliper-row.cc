@@ -17,9 +17,9 @@ CaliperRow::Describe()
     using Row = CaliperRow;
     // clang-format off
     static const auto table = DescribeTable("caliper", ResultTable::Join::APPEND,
-        "One row per round of the workload, except those with report: false, with the columns "
-        "of a Caliper report. All attempts at a transaction count as one. A value that is not "
-        "defined is empty.", {
+        "One row per round of the workload, except those with report: false, with the columns of a "
+        "Caliper report. A transaction that is retried counts once. A value that is not defined is "
+        "empty.", {
         AsInteger(Column("run", &Row::run, "", "Number of the run.")),
         Column("Name", &Row::name, "", "Label of the round."),
         Column("Succ", &Row::succeeded, "", "Number of successful transactions."),

@@ -46,9 +46,9 @@ WorkloadRun::GetTypeId()
             .AddAttribute("LoopTime",
                           "CPU time of one iteration of a worker's event loop, which passes one "
                           "transaction to a client [s]. It excludes the client's own work. It must "
-                          "be above 0, or a rate controller that never sleeps would keep simulated "
-                          "time from advancing. Default: an assumption, the order of magnitude of "
-                          "a nearly idle iteration in Node.js.",
+                          "be above 0; otherwise simulated time would not advance under a rate "
+                          "controller that never sleeps. The default is an estimate for a nearly "
+                          "idle iteration in Node.js.",
                           TimeValue(MicroSeconds(10)),
                           MakeTimeAccessor(&WorkloadRun::m_loopTime),
                           MakeTimeChecker(NanoSeconds(1)))

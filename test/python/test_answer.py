@@ -91,7 +91,7 @@ def strict(printed):
     ({"1": 2, "2": 1, "3": 3}, "is lowest with 2 devices (1.00 s), and highest with 3 devices (3.00 s)"),
     ({"a": 2, "b": 1, "c": 1.0001}, "is lowest with devices b or c (1.00 s each), and highest with devices a (2.00 s)"),
     ({"a": 2, "b": 2.001}, "is 2.00 s in every configuration"),
-    ({"a": 2, "b": "lost"}, "is 2.00 s with devices a; 1 of 2 points has no value")])
+    ({"a": 2, "b": "lost"}, "of delivered messages is 2.00 s with devices a; 1 of 2 points has no value")])
 def test_the_sentence_of_a_sweep_says_what_its_values_show(values, said):
     found = answer_of({"devices": list(values)}, lambda value, run: [values[value]])
 
@@ -238,6 +238,8 @@ def test_a_mean_is_infinite_only_if_over_5_percent_are_lost():
                       require="mean latency < 1s")
 
     assert [own[0].value for own in found.checks.values()] == [0.5, math.inf]
+    assert found.sentences[0].startswith("The mean latency of delivered messages is 500 ms")
+    assert "count as infinite latency)" in str(found)
 
 
 @pytest.mark.parametrize("entries", [["loss", "cause of loss", "p95 latency"],

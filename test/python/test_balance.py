@@ -109,7 +109,7 @@ def test_terminal_report_summary_and_find_tell_what_a_full_queue_dropped(tmp_pat
 
     # The queue of 100 and the window of 20 hold 120 of the 300 messages.
     assert len(pandas.read_csv(out / "devices.csv")) == 120
-    assert "180 messages of sensor: dropped by the broker; affected: reader1" in capfd.readouterr().out
+    assert "180 messages from group sensor: dropped by the broker; affected: reader1" in capfd.readouterr().out
     assert re.search(r"dropped by the broker</td>\s*<td[^>]*>reader1</td>\s*<td[^>]*>180<",
                      (out / "report.html").read_text())
     means = pandas.read_csv(out / "summary.csv").set_index("quantity")["mean"]
@@ -349,8 +349,9 @@ def test_a_kept_run_without_a_balance_hides_no_loss(tmp_path):
 
     assert set(tables.balance["run"]) == set(tables.deliveries["run"]) == set(tables.load["run"]) == {2}
     told = pandas.DataFrame(failures.rows_of(tables, 100)).astype({3: int}).groupby(0)[3].sum()
-    assert told.to_dict() == {"messages": failed[1, "publisher"], "messages of publisher": failed[2, "publisher"],
-                              "messages of sensor": failed[2, "sensor"]}
+    assert told.to_dict() == {"messages": failed[1, "publisher"],
+                              "messages from group publisher": failed[2, "publisher"],
+                              "messages from group sensor": failed[2, "sensor"]}
 
 
 def alarm_at(time, size=0):

@@ -75,7 +75,8 @@ def test_a_run_says_how_many_messages_were_still_in_flight(tmp_path, capsys):
     cli.main(["run", str(tmp_path / "cut.yaml"), "--out", str(tmp_path / "out")])
 
     outcomes = il.Result(tmp_path / "out").telemetry["outcome"]
-    line = f"{(outcomes == 'in-flight').sum()} of {len(outcomes)} messages of publisher were still in flight at the end"
+    line = (f"{(outcomes == 'in-flight').sum()} of {len(outcomes)} messages from group publisher were still in flight "
+            "at the end")
     printed = capsys.readouterr().out
     assert line in printed and line in (tmp_path / "out" / "report.html").read_text()
     assert "in flight" in printed.partition("message balance")[0]

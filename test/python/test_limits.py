@@ -79,7 +79,7 @@ def test_of_a_key_that_relieves_it_finds_the_least_value():
     limit = il.find(plant(**{COUNT: 100}), "interval", "p95 latency < 10s")
 
     assert_close(limit, 100 * WORK)
-    assert limit.beyond < limit.value and "down to traffic.publishers.interval" in str(limit)
+    assert limit.beyond < limit.value and "key: traffic.publishers.interval" in str(limit)
 
 
 def test_a_link_limits_and_the_broker_would_be_next():

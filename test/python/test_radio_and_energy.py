@@ -214,7 +214,7 @@ def test_terminal_and_report_have_joules_only_where_there_are_figures(tmp_path, 
         (tmp_path / f"{name}.yaml").write_text(yaml.safe_dump(plant({"profile": link})))
         assert cli.main(["run", str(tmp_path / f"{name}.yaml"), "--out", str(tmp_path / name), "--all"]) == 0
         for text in (capsys.readouterr().out, (tmp_path / name / "report.html").read_text(encoding="utf-8")):
-            assert ("radio energy only" in text) == (" mJ" in text) == (link != "none")
+            assert ("only radio energy" in text) == (" mJ" in text) == (link != "none")
     assert "links/nb-iot" in il.Result(tmp_path / "radio").manifest["profileDigests"]
 
 

@@ -39,9 +39,9 @@ def test_each_point_has_its_own_slowest_and_their_own_cause(tmp_path):
         *[line(2, 20, 10)] * 100, line(2, 20, 50)])
 
     assert cells(rows, "b", "group", "operations", "mean latency", "network", "broker", "main cause") == [
-        ["x", "slowest 1 %", "2", "7.00 s", "5.00 s", "2.00 s", "network (75 % of the gap)"],
+        ["x", "slowest 1 %", "2", "7.00 s", "5.00 s", "2.00 s", "network (75 % of the extra latency)"],
         ["x", "other 99 %", "198", "3.00 s", "2.00 s", "1.00 s", ""],
-        ["y", "slowest 1 %", "2", "50.0 s", "20.0 s", "30.0 s", "broker (100 % of the gap)"],
+        ["y", "slowest 1 %", "2", "50.0 s", "20.0 s", "30.0 s", "broker (100 % of the extra latency)"],
         ["y", "other 99 %", "99", "30.0 s", "20.0 s", "10.0 s", ""]]
 
 
@@ -66,7 +66,7 @@ def test_requests_have_their_steps(tmp_path):
                                     line(0), line(8), line(2)])
 
     assert cells(rows, "requests", "act", "fetch the response", "main cause") == [
-        ["1", "9.00 s", "1.00 s", "act (100 % of the gap)"], ["2", "2.00 s", "1.00 s", ""]]
+        ["1", "9.00 s", "1.00 s", "act (100 % of the extra latency)"], ["2", "2.00 s", "1.00 s", ""]]
 
 
 def test_telemetry_of_an_earlier_release_has_latencies_without_parts(tmp_path):

@@ -211,6 +211,7 @@ def test_the_nodes_and_links_are_those_of_a_run():
     ("fabric-quickstart", "fabric.clients=2", "(did you mean 'workload.clients'?)"),
     ("fabric-quickstart", "fabric.acls={colour: x}", "(known here: "),
     ("telemetry", "sensors.count=10", "(sensors are traffic.publishers, or devices if"),
+    ("telemetry", "mqtt.cleanSession=false", "(clients in traffic use a persistent session at QoS 1 and 2;"),
     ("telemetry", "ledger.orderers=3", "(did you mean 'fabric'?)"),
     ("telemetry", "colour=red", "(known here: name, "),
     ("telemetry", "count=5", "(did you mean 'traffic.publishers.count'?)"),

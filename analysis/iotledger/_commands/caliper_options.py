@@ -29,17 +29,18 @@ def add(command: argparse.ArgumentParser, has_benchconfig: bool = False) -> None
     group = command.add_argument_group(
         "Caliper", "A Caliper benchmark file can take the place of the scenario (doc/caliper.rst).")
     group.add_argument("--chaincode", metavar="[ID=]PATH", action="append", default=[],
-                       help="folder, executable or address of the chaincode; repeat it with the contract's ID for "
-                       "each further chaincode")
+                       help="folder, executable or address of the chaincode; for each further chaincode, repeat the "
+                            "option as ID=PATH")
     group.add_argument("--caliper-workspace", metavar="DIR", type=to_path,
-                       help="folder that the paths of modules and of the next options are relative to (default: the "
-                       "current folder, or else the closest one above the benchmark file that has its modules)")
+                       help="base folder for the paths of workload modules, the network file and the benchmark file "
+                            "(default: the current folder if it contains the modules; otherwise the benchmark file's "
+                            "closest parent folder that does)")
     group.add_argument("--caliper-networkconfig", metavar="FILE", type=to_path,
-                       help="network file with the channels, contracts and identities (default: that in the "
-                       "workspace's caliper.yaml, or the only one for Fabric in networks/)")
+                       help="network file with the channels, contracts and identities (default: the file named in the "
+                            "workspace's caliper.yaml, or the only Fabric network file in networks/)")
     if has_benchconfig:
         group.add_argument("--caliper-benchconfig", metavar="FILE", type=to_path,
-                           help="benchmark file; a scenario given with it describes the network")
+                           help="benchmark file; if you also give a scenario, the scenario describes the network")
         for flag in ("--caliper-flow-only-test", "--caliper-fabric-gateway-enabled"):  # of Caliper's usual commands
             group.add_argument(flag, action="store_true", help=argparse.SUPPRESS)
 

@@ -20,7 +20,7 @@ def add_parser(commands: Commands) -> None:
     compare.add_argument("a", metavar="A", type=to_path, help="folder of the baseline result")
     compare.add_argument("b", metavar="B", type=to_path, help="folder of the other result; ratios are B / A")
     compare.add_argument("--quantity", metavar="NAME", action="append", default=[],
-                         help="show this quantity of summary.csv, or all with this suffix, such as cpu "
+                         help="show this quantity of summary.csv, or all quantities with this suffix, such as cpu "
                          "(default: latencies, a ledger's throughput and failures)")
     compare.add_argument("--statistic", metavar="NAME", action="append", default=[],
                          help="show mean, p50, p95, p99 or max (default: mean, and for latencies also p95)")

@@ -33,11 +33,11 @@ def add_parser(commands: Commands) -> None:
                       help="search for the minimum (default where a higher value helps: link rates, cores …)")
     find.add_argument("--greatest", action="store_const", const=False, dest="least", help="search for the maximum")
     find.add_argument("--tries", metavar="N", type=to_count, default=10,
-                      help="maximum number of values to try; twice as many are allowed if a confirmation run "
-                      "contradicts its trial (default: 10)")
+                      help="maximum number of values to try; the maximum doubles if a value passes its shortened trial "
+                           "but fails in the unmodified scenario (default: 10)")
     find.add_argument("--as-written", action="store_true",
-                      help="change nothing but the key; otherwise trials run at message level where that is accurate, "
-                      "and only as long as the condition requires")
+                      help="run every trial with the unmodified scenario, changing only the key; by default, trials "
+                           "are shortened, and run at message level where that is accurate")
     find.add_argument("--out", metavar="DIR", type=to_path,
                       help="folder for limit.csv and the trials (default: results/<scenario name>-limit)")
     add_json(find)

@@ -16,7 +16,7 @@ def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     command = commands.add_parser("list", help="list the shipped scenarios with their questions and run times")
     command.add_argument("word", metavar="WORD", nargs="?", default="",
-                         help="list only those whose name or question contains this")
+                         help="list only scenarios whose name or question contains this word")
     command.set_defaults(command=execute)
 
 

@@ -35,7 +35,7 @@ def add_parser(commands: Commands) -> None:
     add_all(run)
     add_json(run)
     run.add_argument("--cores", metavar="N", type=to_count, default=0,
-                     help="CPU cores per run: its sites or bridged brokers are simulated in parallel; the results "
+                     help="CPU cores per run, to simulate the run's sites or bridged brokers in parallel; the results "
                      "are the same for any N")
     run.add_argument("--executor", metavar="WHERE", type=_executor,
                      help="execute the runs on other machines, which must see the results folder under the same path: "
@@ -43,8 +43,8 @@ def add_parser(commands: Commands) -> None:
     run.add_argument("--out", metavar="DIR", type=to_path,
                      help="results folder (default: results/<scenario name>)")
     run.add_argument("--replace", action="store_true",
-                     help="delete existing results of another scenario, which are otherwise an error; with the same "
-                     "scenario, only the missing runs are executed")
+                     help="if the folder has results of another scenario, delete them instead of reporting an error; "
+                          "results of the same scenario are kept, and only the missing runs are executed")
     run.add_argument("--keep", action="store_true",
                      help="keep finished runs from another build of the simulator; otherwise they are repeated, "
                      "with a warning")

@@ -22,8 +22,8 @@ def add_parser(commands: Commands) -> None:
     serve = commands.add_parser(
         "serve", help="run a scenario in real time, with ports for real MQTT clients and Fabric SDKs",
         epilog="Without --mqtt and --fabric, the standard ports of the scenario's services are opened. Ctrl-C ends the "
-        "run and writes its results. Exit code: 0 success; 1 the run failed, or does not meet the key require; 2 bad "
-        "usage or bad input.")
+        "run and writes its results. Exit code: 0 success; 1 the run failed, or does not meet the scenario's "
+        "requirement; 2 bad usage or bad input.")
     add_scenario(serve, has_jobs=False)
     for protocol, server, each in (("mqtt", "broker", "entry of serve.mqtt"),
                                    ("fabric", "peers", "entry of serve.fabric"), ("orderer", "orderers", "orderer"),

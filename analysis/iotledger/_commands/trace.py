@@ -18,8 +18,10 @@ def add_parser(commands: Commands) -> None:
                                 "operation waited for")
     trace.add_argument("folder", metavar="RESULTS", type=to_path, help="the folder of a finished result")
     which = trace.add_mutually_exclusive_group()
-    which.add_argument("--slowest", action="store_true", help="the slowest row that succeeded (the default)")
-    which.add_argument("--id", metavar="TABLE:NUMBER", help="this row, counted from 0, such as transactions:17")
+    which.add_argument("--slowest", action="store_true",
+                       help="trace the slowest successful transaction, message or operation (the default)")
+    which.add_argument("--id", metavar="TABLE:NUMBER",
+                       help="trace this row of a result table, counted from 0, such as transactions:17")
     trace.add_argument("--table", metavar="NAME", help="take the slowest row of this table, such as telemetry")
     trace.add_argument("--point", metavar="N", type=to_count, help="take the slowest row of this point of a sweep")
     trace.add_argument("--run", metavar="N", type=to_count, help="take the slowest row of this repetition")

@@ -129,6 +129,11 @@ def plotly() -> str:
     return PLOTLY.read_text(encoding="utf-8").replace("</script", "<\\/script")
 
 
+def caption(title: str) -> str:
+    """A title of the terminal as a sentence, without the `topic: ` that a section's heading already says."""
+    return sentence(title.partition(": ")[2])
+
+
 def sentence(title: str) -> str:
     """A title of the terminal as a sentence."""
     return f"{title[:1].upper()}{title[1:]}."

@@ -65,8 +65,8 @@ def write(out: Path, key: Key, clauses: Sequence[Clause], finding: Finding,
         Verdict("confirmed" if finding.is_confirmed else "not confirmed" if best else "never met",
                 finding.is_confirmed),
         plots[:2], [picture] if picture else [], facts)
-    sections = [Section("Trials", "One row per value, from the run that decided it. A trial also fails if a queue is "
-                        "still growing at its end. limit.csv has the same figures.",
+    sections = [Section("Trials", "Each row shows one value, and the run that decided whether the value passes. "
+                        "A trial also fails if a queue is still growing at its end. limit.csv has the same figures.",
                         tables=[_table(key, clauses, trials)])]
     if plots[2:]:
         sections.append(Section("More plots", legend=list(COLOURS.items()), plots={
@@ -135,4 +135,4 @@ def _panel(heading: str, key: Key, trials: Sequence[Trial], best: Trial | None, 
         **layout(""), "shapes": shapes, "annotations": notes,
         "xaxis": {**AXIS, **across, "title": title(f"{key.name}{name and f' [{name}]'}")},
         "yaxis": {**AXIS, **panels.plain_scale([*finite, top]), "title": title(unit)}}}, list(COLOURS.items()),
-        "A triangle is an infinite value." * (math.inf in values))
+        "A triangle marks an infinite value." * (math.inf in values))

@@ -316,7 +316,8 @@ class Search:
         ratio = self._load(over.value) / self._load(best.value)
         is_close = ratio <= limit_search.CLOSE or (self.key.is_whole and abs(over.value - best.value) == 1)
         more = "" if is_close else "; a higher --tries would narrow this down"
-        return f"limit: {holds}, and fails with {write(over.value)}{more}"
+        return (f"limit: {self.key.tell(best.value)} meets {self._condition}, but {write(over.value)} does not{more}\n"
+                f"key: {name}")
 
     def _can_scale(self, value: float, factor: float) -> bool:
         """Whether the key has a value beyond this one, towards some times its load."""

@@ -192,7 +192,7 @@ def _bottleneck(reader: Reader, places: Places) -> str:
     point = max(busiest, key=lambda own: busiest[own].busy)
     use, place = busiest[point], places.one(point)
     if use.busy < load.FULL:
-        return f"none; the highest utilization is {percent(use.busy)}, of {use.name}"
+        return f"none; the busiest resource is {use.name} ({percent(use.busy)} utilization)"
     others = sum(own.busy >= load.FULL for own in busiest.values()) - 1
     more = f"; {others} more {noun(others, 'points')} {'has' if others == 1 else 'have'} one" * bool(others)
     return f"{use.name} is busy {percent(use.busy)} of the time{place and f' with {place}'}{more}"

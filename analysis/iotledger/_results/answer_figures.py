@@ -17,7 +17,7 @@ import pandas as pd
 from .._base.described import EVENTS
 from .._base.quantities import half_width, mean_of, pooled_half_width
 from .._figures.figures import PART_NAMES, parts_in
-from .._subjects import failures, load
+from .._subjects import balance, failures, load
 from .._subjects.operations import CAUGHT, MISSED
 from .._subjects.outcomes import Activity
 from .._subjects.publishes import ACKS
@@ -29,7 +29,7 @@ from .gate import Runs
 WORDS = {
     r"failover\.election": "time to a new leader", r"failover\.resume": "time until blocks are committed again",
     r"failover\.lost": "number of acknowledged transactions lost", r"outage\.lost": "number of messages lost",
-    r"outage\.heard": "time until all publishers are heard again", r"reconnect\.wait": "time to reconnect",
+    r"outage\.heard": "recovery time", r"reconnect\.wait": "time to reconnect",
     r"reconnect\.last": "time until the last client has reconnected",
     r"handshake\.first": "time of the first handshake",
     r"handshake\.again": "time of a later handshake", r"handshake\.bytes": "size of a handshake",
@@ -46,6 +46,7 @@ TAMPERED = "tampered-send"  # the attack that `pubcheck.caught` judges, by the n
 ATTACKING = {"alter-data": "", "compromise": "", "forge-endorsement": "", "replay": "", "replay-token": "",
              "tamper-key": TAMPERED}
 RESOURCES = {"cpu": "CPU", "link": "link", "disk": "disk"}
+ONLY_DELIVERED = " (delivered messages only)"
 
 
 @dataclass(frozen=True)
@@ -76,6 +77,17 @@ class Figure:
     """What the value is of, if that differs by point: the slowest stage, the main cause, the successful attacks."""
     parts: dict[int, dict[str, float]] = field(default_factory=dict)
     """The values of all stages, causes or attacks, the largest first."""
+    counted: str = ""
+    """What a rate counts: `messages`."""
+    is_of_delivered: bool = False
+    """Whether it is a latency that leaves out lost messages."""
+
+    @property
+    def wording(self) -> str:
+        """What a sentence calls it."""
+        if not self.is_of_delivered:
+            return self.label
+        return self.label + (" of delivered messages" if self.label == self.measure else ONLY_DELIVERED)
 
 
 class _Flow(NamedTuple):
@@ -180,8 +192,13 @@ class Reader:
     def _latencies(self, flows: Sequence[_Flow], statistic: str) -> list[Figure]:
         flows = [flow for flow in flows if f"{flow.prefix}.latency" in self._rows]
         figures = self._statistics([f"{flow.prefix}.latency" for flow in flows], statistic)
-        return [self._of_flow(flow, replace(own, label=f"{statistic} latency", better="lower"))
+        return [self._of_flow(flow, replace(own, label=f"{statistic} latency", better="lower",
+                                            is_of_delivered=self._loses_messages(flow)))
                 for flow, own in zip(flows, figures)]
+
+    def _loses_messages(self, flow: _Flow) -> bool:
+        return (flow.activity.are_messages and not flow.name.endswith(ACKS)
+                and any(self._loss(flow, "loss").values.values()))
 
     def _loss(self, flow: _Flow, quantity: str) -> Figure:
         """The share that failed, or that succeeded. Of MQTT messages it is the message balance's."""
@@ -213,7 +230,8 @@ class Reader:
         name = f"{flow.prefix}.throughput"
         figure = (self._statistics([name], "mean")[0] if name in self._rows else
                   Figure("", "", "mean", "1/s", *_of_runs(self._rates.get((flow.activity.name, flow.name), {}))))
-        return self._of_flow(flow, replace(figure, label="throughput", better="higher"))
+        return self._of_flow(flow, replace(figure, label="throughput", better="higher",
+                                           counted=flow.activity.nouns.split()[-1]))
 
     @cached_property
     def _rates(self) -> dict[tuple[str, str], dict[int, list[float]]]:
@@ -244,7 +262,7 @@ class Reader:
     def _cause(self, flows: Sequence[_Flow]) -> Figure:
         """The share of each cause among the failures of some flows."""
         labels = {label for flow in flows for label in (
-            flow.activity.label(flow.group), f"messages of {flow.activity.balance_group(flow.name)}")}
+            flow.activity.label(flow.group), balance.label(flow.activity.balance_group(flow.name)))}
         counts: dict[int, Counter[str]] = {point.number: Counter() for point in self._tables.points}
         for count, point, kind, how, _ in self.failures:
             if kind in labels:

@@ -14,7 +14,7 @@ from typing import Callable, Collection, Iterable, Sequence
 from .._base.points import parse_quantity
 from .._base.text import amount, listed, noun, shortened
 from .._subjects.tables import Tables
-from .answer_figures import Figure
+from .answer_figures import ONLY_DELIVERED, Figure
 from .conditions import ATTACKS, STAGE
 
 COUNTED = ("devices", "clients", "orderers", "organizations", "peers", "cores", "bridgedBrokers")  # as in "10 devices"
@@ -25,7 +25,8 @@ TRIVIAL = 0.02  # a relative difference that is not called one without confidenc
 
 def tell(figure: Figure, point: int) -> str:
     """A value with its unit."""
-    return amount(figure.values[point], figure.unit, figure.is_share)
+    text = amount(figure.values[point], figure.unit, figure.is_share)
+    return text.replace("per second", f"{figure.counted} per second") if figure.counted else text
 
 
 class Places:
@@ -100,8 +101,8 @@ def _of_one_point(figures: Sequence[Figure], point: int) -> str:
     if first.names:
         return _naming(first, point) + _share_of_stage(first, point)
     if len(figures) == 1:
-        return f"the {first.label} is {tell(first, point)}"
-    measure = figures[0].measure
+        return f"the {first.wording} is {tell(first, point)}"
+    measure = figures[0].measure + ONLY_DELIVERED * any(own.is_of_delivered for own in figures)
     ordered = sorted(figures, key=lambda own: own.values[point])
     groups = [(value, [own.subject for own in equal])
               for value, equal in itertools.groupby(ordered, lambda own: tell(own, point))]
@@ -171,18 +172,18 @@ def _of_sweep(figure: Figure, places: Places) -> str:
     low, high = ordered[0], ordered[-1]
     if tell(figure, low) == tell(figure, high):
         where = _where(ordered, places) if lacking else "in every configuration"
-        return f"the {figure.label} is {tell(figure, low)} {where}{rest}"
+        return f"the {figure.wording} is {tell(figure, low)} {where}{rest}"
     if not figure.ci95 and not figure.is_share and values[high] - values[low] < TRIVIAL * abs(values[low]):
         where = _where(ordered, places) if lacking else "in every configuration"
-        return f"the {figure.label} is about the same {where} ({_range(figure, ordered)}){rest}"
+        return f"the {figure.wording} is about the same {where} ({_range(figure, ordered)}){rest}"
     if not differ(low, high):
         is_flat = not any(differ(*pair) for pair in itertools.combinations(ordered, 2))
-        return (f"the {figure.label} is {_range(figure, ordered)}; the "
+        return (f"the {figure.wording} is {_range(figure, ordered)}; the "
                 f"{'differences are' if is_flat else 'difference between these two is'} within the 95 % confidence "
                 f"intervals{rest}")
     if trend := _trend(figure, places.along_axis(values), differ):
         verb, first, last = trend
-        return (f"the {figure.label} {verb} from {tell(figure, first)} with {places.one(first)} "
+        return (f"the {figure.wording} {verb} from {tell(figure, first)} with {places.one(first)} "
                 f"to {tell(figure, last)} with {places.one(last)}{rest}")
     lows = [point for point in ordered if not differ(point, low) and (point == low or differ(point, high))]
     highs = [point for point in reversed(ordered) if not differ(point, high) and (point == high or differ(point, low))]
@@ -194,7 +195,7 @@ def _of_sweep(figure: Figure, places: Places) -> str:
             for word, where, own in zip(("lowest", "highest"), wheres, (lows, highs))]
     if wheres[0].startswith("at") or (figure.better == "higher" and not wheres[1].startswith("at")):
         ends.reverse()  # the best comes first, and the others come last
-    return f"the {figure.label} is {', and '.join(ends)}{rest}"
+    return f"the {figure.wording} is {', and '.join(ends)}{rest}"
 
 
 def _trend(figure: Figure, points: Sequence[int], differ: Callable[[int, int], bool]) -> tuple[str, int, int] | None:

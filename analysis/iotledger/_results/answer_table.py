@@ -19,6 +19,7 @@ from .gate import Check
 
 NO_VALUE = "–"
 PASSED, FAILED, UNDECIDED = "pass", "FAIL", "undecided"
+INFINITE = "lost messages and unanswered operations count as infinite latency"
 MOST_LETTERS = 60  # of a swept value
 MOST_COLUMNS = 6  # of figures, that a terminal surely has room for
 SMALL_PART = 0.01  # share of the latency below which stages are shown together
@@ -33,7 +34,7 @@ def of_figures(entries: Sequence[Sequence[Figure]], tables: Tables, sentences: S
     points = [point.number for point in tables.points]
     if len(points) == 1 and (named := [own for own in figures if own.names and len(own.parts[points[0]]) > 1]):
         if all(len(entry) == 1 for entry in entries) and all(
-                f"he {own.label} is " in " ".join(sentences) for own in figures if own is not named[0]):
+                f"he {own.wording} is " in " ".join(sentences) for own in figures if own is not named[0]):
             return _of_parts(named[0], points[0])
     subjects = list(dict.fromkeys(own.subject for own in figures))
     if len(points) == 1 and all(subjects) and len({own.measure for own in figures}) < len(figures):
@@ -62,6 +63,13 @@ def of_checks(checks: Mapping[int, Sequence[Check]], tables: Tables) -> Table:
         columns.append((f"{clause.text} {clause.sign} {clause.bound / factor:.10g} {unit}".strip(),
                         [_measured(check, factor, unit) for check in own]))
     return _joined(texts, columns)
+
+
+def notes_on(checks: Mapping[int, Sequence[Check]]) -> list[str]:
+    """What the table of `of_checks` needs explained."""
+    is_infinite = any(check.value == math.inf and check.clause.quantity == "latency"
+                      for own in checks.values() for check in own)
+    return [INFINITE] * is_infinite
 
 
 def _measured(check: Check, factor: float, unit: str) -> str:

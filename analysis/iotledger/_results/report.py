@@ -19,7 +19,7 @@ from .._figures.report_page import MAX_ROWS, Fact, Opening, Section, Table, Verd
 from .._subjects import SUBJECTS, chaincode_times, events, failures, network
 from .._subjects.subject import WHOLE_RUN
 from .._subjects.tables import Tables
-from . import answer as answers, answer_panels, summary
+from . import answer as answers, answer_panels, answer_table, summary
 
 MOST_FAILURES = 2  # kinds that the first screen names
 MOST_OPEN = 40  # rows of a table that is not folded away
@@ -91,7 +91,8 @@ def _show_answer(answer: answers.Answer) -> Iterator[Section]:
     for heading, note, table in (
             ("Key figures", "± is the 95 % confidence interval." * any(own.ci95 for own in answer.figures),
              answer.table if answer.figures else None),
-            ("Requirement", f"{answer.requirement}. Each point is judged by its worst run.", answer.verdicts)):
+            ("Requirement", " ".join([f"{answer.requirement}. Each point is judged by its worst run.",
+                                      *map(sentence, answer_table.notes_on(answer.checks))]), answer.verdicts)):
         if table:
             is_long = len(table.rows) > MOST_OPEN
             yield Section(heading, note, tables=[replace(table, heading="Table" * is_long, is_folded=is_long)])

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Sequence
 
 from .._base.text import WIDTH, listed, noun, shortened
 from .._figures.report_page import Table
+from .answer_table import notes_on
 
 if TYPE_CHECKING:
     from .answer import Answer
@@ -66,6 +67,7 @@ def _requirement(answer: Answer) -> list[str]:
     shown = sorted(sorted(range(len(passed)), key=passed.__getitem__)[:MOST_VERDICTS])  # those that fail come first
     notes = [f"the worst of {answer.repetitions} runs"] * (answer.repetitions > 1)
     notes += [f"{len(shown)} of {len(passed)} points; --json has all"] * (len(shown) < len(passed))
+    notes += notes_on(answer.checks)
     head, rows = _draw(Table(table.head, [table.rows[place] for place in shown], table.text_columns), len(table.head))
     return ["", *head, *rows, *_note(notes), *_wrap(f"{verdict}: {answer.requirement}", "require:")]
 

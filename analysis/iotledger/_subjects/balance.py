@@ -16,7 +16,7 @@ import pandas as pd
 
 from .._base.quantities import Quantity
 from .._base.text import percent, print_table
-from .._figures.report_page import Card, Section, Table, sentence
+from .._figures.report_page import Card, Section, Table, caption
 from .._store.measures import IN_FLIGHT, OK, is_pending
 from .subject import Subject
 
@@ -75,7 +75,7 @@ class Balance(Subject):
     def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         """The balance in the report."""
         if len(tables.balance):
-            note = " ".join([sentence(TITLE), NOTE, *_in_flight(tables)])
+            note = " ".join([caption(TITLE), NOTE, *_in_flight(tables)])
             yield Section("Message balance", note, tables=[_table(tables)])
 
 
@@ -96,11 +96,16 @@ def losses(tables: Tables) -> dict[str, float]:
     return {str(group): loss_of(rows) for group, rows in tables.balance.groupby("group")}
 
 
+def label(group: str) -> str:
+    """What the messages of a group of publishers are called in the list of failures."""
+    return f"messages from group {group}"
+
+
 def failures(tables: Tables) -> Iterator[tuple[int, int, str, str, list[str]]]:
     """For each cause: how many messages failed, at which point, whose they were, how, and the affected nodes."""
     rows = tables.balance[tables.balance["cause"] != ""]
     for (point, group, outcome, cause), own in rows.groupby(["point", "group", "outcome", "cause"]):
-        yield (int(own["count"].sum()), int(point), f"messages of {group}",
+        yield (int(own["count"].sum()), int(point), label(str(group)),
                cause if outcome == LOST else f"in flight, {cause}", list(own["node"].unique()))
 
 
@@ -114,7 +119,7 @@ def _in_flight(tables: Tables) -> Iterator[str]:
             point = shares.idxmax()
             place = ", ".join(f"{name} {value}" for name, value in zip(tables.names, tables.values[point]))
             others = f", the worst of {(shares > MANY).sum()} such points" if (shares > MANY).sum() > 1 else ""
-            yield (f"{waiting[point]:,} of {counts[point]:,} messages of {group} were still in flight "
+            yield (f"{waiting[point]:,} of {counts[point]:,} messages from group {group} were still in flight "
                    f"at the end{place and f' ({place}{others})'}. Delivery, latency and loss exclude them.")
 
 

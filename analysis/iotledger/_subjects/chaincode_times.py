@@ -64,4 +64,4 @@ def show(folder: Path) -> Iterator[Section]:
     if table := table_of(folder):
         yield Section(TITLE, "The simulated time comes from the cost profile, whatever the code computes. The real "
                       "time was measured on the machine that ran the simulation, and does not affect the results. "
-                      "The median of several runs is the mean of their medians.", tables=[table])
+                      "With several runs, the table shows the mean of the runs' medians.", tables=[table])

@@ -95,7 +95,8 @@ def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
     yield Section(
         "Conflicts", "A read conflict occurs if another transaction changes a key between the read and the commit. "
         "Each attempt counts once, for its first conflicting key or range. Counts are summed over all repetitions. If "
-        "only some endorsers have committed the change, the transaction fails with ABORTED, under other failures.",
+        "only some endorsers have committed the change, the transaction fails with ABORTED, and is listed under other "
+        "failures.",
         tables=[_of_rounds(tables), Table([*words, "conflicts", "changed in the same block"], rows, len(words),
                                           "By key", len(rows) > MOST_OPEN)])
 

@@ -85,7 +85,7 @@ def show_slowest(tables: Tables, activity: Activity, words: list[str], nouns: st
              for place, row in enumerate(rows.to_dict("records"))]
     nouns, stages = nouns or activity.nouns, ", with the time spent in each stage" if shown else ""
     yield Section(f"Slowest {nouns}",
-                  f"The slowest successful {nouns} of all runs{stages}. To see what one of them waited for, run its "
-                  "command in the result's folder.",
+                  f"The slowest successful {nouns} of all runs{stages}. To see what one of them waited for, run the "
+                  "command from its row in the results folder.",
                   tables=[Table([*tables.names, "run", *words, "start [s]", "latency", *shown, "command"], cells,
                                 len(tables.keys) + 1 + len(words))])

@@ -131,7 +131,7 @@ def _over_time(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
                                            faults) for number, quantity in enumerate(found[:MOST_PLOTS], 1)}
     notes = ("The line is the mean of a group's values in each time interval, and the band spans their minimum and "
              "maximum. A gap means that nothing was recorded for an unusually long time.",
-             "Both use a random sample of the rows." * ("devices" in tables.shares),
+             "The line and the band use a random sample of the rows." * ("devices" in tables.shares),
              f"These are the first {MOST_PLOTS} of {len(found)} quantities." * (len(found) > MOST_PLOTS),
              tables.tell_clock())
     yield Section("Records over time", name_first_run(tables, tables.devices) + " ".join(filter(None, notes)), plots)

@@ -63,7 +63,8 @@ class Disagreements(Subject):
         if rows := [[*cells, example, number] for *cells, number, example in _rows(tables)]:
             more = len(rows[MOST_SHOWN:])
             yield Section(
-                TITLE.capitalize(), "Each endorser executes a proposal for itself. If two of them read the same state "
+                TITLE.capitalize(),
+                "Each endorser executes a proposal independently. If two of them read the same state "
                 "and get different results, the function is not deterministic: it may use the clock, random numbers "
                 "or a global variable. Different block heights are no fault of the chaincode: one peer had already "
                 "committed a change to a key that both read. Counts are summed over all repetitions."

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 RUN = ["point", "run"]
 COLUMNS = [column for _, column in JOULES]
 NODE = "node"
-RADIO_ONLY = ("Rows with radio energy only have no power model for the host: use the profile esp32 or "
+RADIO_ONLY = ("If a row shows only radio energy, its host has no power model: use the profile esp32 or "
               "raspberry-pi-4, or set hosts.NAME.power.")
 
 

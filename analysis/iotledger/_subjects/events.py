@@ -68,12 +68,13 @@ def show_all(tables: Tables) -> Iterator[Section]:
     if events.empty:
         return
     notable = events[events["event"] != REFUSED] if "transactions" in tables else events
-    shown = []
+    shown, note = [], tables.tell_clock()
     if 0 < len(notable) <= MAX_EVENTS:
         shown.append(_listed(tables, notable))
     if len(notable) < len(events) or len(notable) > MAX_EVENTS:
         shown.append(_counted(tables, events))
-    yield Section("Events", tables.tell_clock(), tables=shown)
+        note = f"A count is the number of rows in events.csv; one row can cover many messages. {note}".strip()
+    yield Section("Events", note, tables=shown)
 
 
 def show_log(tables: Tables) -> Iterator[Section]:

@@ -61,8 +61,8 @@ class Load(Subject):
         labels = {point: tables.labels(pd.DataFrame({"point": drawn}))[point] or "run 1" for point in drawn}
         yield Section(
             "Bottlenecks",
-            "Utilization of the busiest core, link and disk, each during the round or other traffic that loaded it "
-            "most, and the longest wait in any queue. Warm-up and pauses are excluded. "
+            "Utilization of the busiest core, link and disk, and the longest queueing delay. Each utilization is from "
+            "the workload phase in which it was highest. Warm-up and pauses are excluded. "
             f"A resource with at least {percent(FULL)} "
             f"utilization is a bottleneck. The plots show the first run"
             f"{'' if len(found) == 1 else ' of each point' if len(drawn) == len(found) else ' of the busiest points'}. "

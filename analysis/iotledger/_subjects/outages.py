@@ -11,7 +11,7 @@ import pandas as pd
 
 from .._base.quantities import Quantity
 from .._base.text import human, print_table
-from .._figures.report_page import Section, Table, sentence
+from .._figures.report_page import Section, Table, caption
 from .subject import by_quantity, points_in
 
 if TYPE_CHECKING:
@@ -74,4 +74,4 @@ def print_outages(tables: Tables, summary: pd.DataFrame) -> None:
 def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     """The same in the report."""
     if rows := rows_of(tables, summary):
-        yield Section("Outages", sentence(TITLE), tables=[Table([*tables.names, *COLUMNS], rows, len(tables.keys) + 2)])
+        yield Section("Outages", caption(TITLE), tables=[Table([*tables.names, *COLUMNS], rows, len(tables.keys) + 2)])

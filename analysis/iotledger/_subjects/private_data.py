@@ -42,7 +42,8 @@ def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
     """The same in the report."""
     if (table := _table(tables)).rows:
         yield Section(
-            "Late or missing private data", "A peer holds up a block, and all blocks behind it, until it has the "
-            "block's private data or pullRetryThreshold has passed. Reconciliation fetches what is still missing. "
+            "Late or missing private data",
+            "A peer delays the commit of a block, and of all later blocks, until it has received the block's private "
+            "data or pullRetryThreshold has passed. Reconciliation fetches what is still missing. "
             "Waits below one second are not listed. Counts and total waits are summed over all repetitions.",
             tables=[table])

@@ -18,7 +18,7 @@ import pandas as pd
 from .._base.quantities import Quantity
 from .._base.text import human, print_table
 from .._figures import figures, report_figures
-from .._figures.report_page import Section, Table, sentence
+from .._figures.report_page import Section, Table, caption
 from .subject import by_quantity, points_in, roles_of
 
 if TYPE_CHECKING:
@@ -156,7 +156,7 @@ def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     curves = [_curve(label, served[label], colour) for label, colour in colours.items()]
     figure = report_figures.over_time(curves, "Clients reconnected after the outage", {
         "range": [0, 101], "title": report_figures.title("clients [%]")})
-    yield Section("Reconnects", sentence(TITLE), {"reconnects": figure} if curves else None,
+    yield Section("Reconnects", caption(TITLE), {"reconnects": figure} if curves else None,
                   list(colours.items()) if len(curves) > 1 else (), is_wide=True,
                   tables=[table])
 

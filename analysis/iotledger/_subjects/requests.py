@@ -66,7 +66,8 @@ class Requests(Activity):
                 for name, (quantity, heading) in MAPS.items()}
         if maps := {name: figure for name, figure in maps.items() if figure}:
             yield Section("Latency and cost by both swept keys",
-                          "Means. A peer's cost includes sending every chaincode event to every device.", maps)
+                          "All values are means. A peer's cost includes sending every chaincode event to every "
+                          "device.", maps)
         if bars := figures.bars(summary, frame, self.prefix):
             yield Section("Request latency by stage", "Mean time of successful requests in each stage. The stages add "
                           "up to the mean latency, shown above each bar.",

@@ -113,7 +113,7 @@ def _cause(own: Split) -> str:
         return ""
     more = {part: value - own.rest.parts[part] for part, value in own.slowest.parts.items() if part in own.rest.parts}
     most = max(more, key=more.__getitem__, default="")
-    return most and f"{PART_NAMES[most]} ({100 * more[most] / longer:.0f} % of the gap)"
+    return most and f"{PART_NAMES[most]} ({100 * more[most] / longer:.0f} % of the extra latency)"
 
 
 def _bars(tables: Tables, found: list[Split], nouns: str) -> dict[str, list[Bar]]:

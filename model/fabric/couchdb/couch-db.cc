@@ -123,8 +123,8 @@ CouchDb::GetTypeId()
             .SetParent<Object>()
             .SetGroupName("IotLedger")
             .AddAttribute("CacheSize",
-                          "Size of a peer's cache of CouchDB's values, in MB, which is rounded up "
-                          "to a multiple of 32. 0: no cache. Source: core.yaml, "
+                          "Size of a peer's cache for values from CouchDB, in MB. The size is "
+                          "rounded up to a multiple of 32. 0: no cache. Source: core.yaml, "
                           "ledger.state.couchDBConfig.cacheSize.",
                           UintegerValue(64),
                           MakeUintegerAccessor(&CouchDb::m_cacheSize),

@@ -139,7 +139,7 @@ FabricPeer::GetTypeId()
             .AddAttribute(
                 "PublishStateInfoInterval",
                 "Interval at which a peer publishes its ledger height, if it has changed, and "
-                "requests those of other peers. Source: core.yaml, "
+                "requests the heights of other peers. Source: core.yaml, "
                 "peer.gossip.publishStateInfoInterval, requestStateInfoInterval.",
                 TimeValue(Seconds(4)),
                 MakeTimeAccessor(&FabricPeer::stateInfoInterval),
@@ -187,15 +187,15 @@ FabricPeer::GetTypeId()
                           MakeUintegerAccessor(&FabricPeer::propagationPeers),
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute("PullRetryThreshold",
-                          "How long a peer tries to pull a block's missing private data before it"
-                          " commits the block without it. Later blocks wait meanwhile. Source: "
-                          "core.yaml, peer.gossip.pvtData.pullRetryThreshold.",
+                          "How long a peer tries to pull a block's missing private data before it "
+                          "commits the block without that data. Later blocks wait meanwhile. "
+                          "Source: core.yaml, peer.gossip.pvtData.pullRetryThreshold.",
                           TimeValue(Seconds(60)),
                           MakeTimeAccessor(&FabricPeer::pullRetryThreshold),
                           MakeTimeChecker(Seconds(0)))
             .AddAttribute("TransientstoreMaxBlockRetention",
-                          "Number of blocks for which a peer at least keeps the private data of a"
-                          " transaction that is not committed. Source: core.yaml, "
+                          "A peer keeps the private data of an uncommitted transaction for at "
+                          "least this number of blocks. Source: core.yaml, "
                           "peer.gossip.pvtData.transientstoreMaxBlockRetention.",
                           UintegerValue(20000),
                           MakeUintegerAccessor(&FabricPeer::transientBlockRetention),
@@ -233,8 +233,9 @@ FabricPeer::GetTypeId()
                           MakeBooleanAccessor(&FabricPeer::isReconciliationEnabled),
                           MakeBooleanChecker())
             .AddAttribute("SkipPullingInvalidTransactionsDuringCommit",
-                          "Whether a peer leaves the private data of transactions with invalid "
-                          "signatures or endorsements to reconciliation. Source: core.yaml, "
+                          "Whether a peer, when it commits a block, skips pulling the private data "
+                          "of transactions with invalid signatures or endorsements. Reconciliation "
+                          "can fetch that data later. Source: core.yaml, "
                           "peer.gossip.pvtData.skipPullingInvalidTransactionsDuringCommit.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&FabricPeer::skipsPullingInvalid),

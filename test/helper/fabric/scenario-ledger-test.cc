@@ -258,7 +258,8 @@ TEST(ScenarioLedger, OrganizationsGatewaysAndFaultsNameWhatIsThere)
     EXPECT_EQ(ErrorOf(MINIMAL_LEDGER + "faults: [{ type: crash, node: orderer4 }]\n"),
               "f.yaml:3: faults[].node: expected a node of the scenario, got 'orderer4'");
     EXPECT_EQ(ErrorOf(MINIMAL_LEDGER + "faults: [{ type: crash, at: 5s, until: 5s }]\n"),
-              "f.yaml:3: faults[].until: expected a time after its start, at 5s, got '5s'");
+              "f.yaml:3: faults[].until: expected an end time (not a duration) later than the "
+              "start at 5s, got '5s'");
     EXPECT_EQ(ErrorOf(MINIMAL_LEDGER + "faults: [{ type: tamper-key }]\n"),
               "f.yaml:3: faults[].type: expected add-consenter, compromise, crash, expire, "
               "forge-endorsement, link-down, remove-consenter, replay, restart or revoke, got "

@@ -119,7 +119,8 @@ TEST(Scenario, RefusesAttacksThatNobodyCanCarryOut)
                  "f.yaml:3: faults[].message: expected answer or data or register with type "
                  "replay, got 'connect'");
     EXPECT_ERROR(MINIMAL + "faults:\n  - { type: replay, at: 5s, until: 5s }\n",
-                 "f.yaml:3: faults[].until: expected a time after its start, at 5s, got '5s'");
+                 "f.yaml:3: faults[].until: expected an end time (not a duration) later than the "
+                 "start at 5s, got '5s'");
     EXPECT_ERROR(MINIMAL + "faults:\n  - { type: sybil }\n",
                  "f.yaml:3: faults[]: expected devices with type sybil");
     EXPECT_ERROR(MINIMAL + "faults:\n  - { type: sybil, devices: 20000 }\n",
