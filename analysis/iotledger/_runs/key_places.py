@@ -49,7 +49,9 @@ def _as_single(key: str, entries: list[Any]) -> str | None:
     """The one value that comes closest to a list: the number of its entries, or a time off a matrix's diagonal."""
     if key not in singles() or not entries:
         return None
-    return str(len(entries) if singles()[key] == "count" else entries[0][-1])
+    if singles()[key] == "count":
+        return str(len(entries))
+    return str(entries[0][-1]) if isinstance(entries[0], list) and entries[0] else None
 
 
 def _places(value: Any, above: Place = Place((), (), None)) -> Iterator[Place]:

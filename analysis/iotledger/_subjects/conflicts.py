@@ -21,6 +21,7 @@ OF_KEY, OF_RANGE = "MVCC_READ_CONFLICT", "PHANTOM_READ_CONFLICT"
 FIRST, LAST = r"\x01", r"\xf4\x8f\xbf\xbf"  # as the table spells where all keys begin, and what ends a prefix's range
 READ = ["channel", "collection", "code", "key", "range_end"]  # columns that say what was read
 MOST_KEYS = {"terminal": 1, "report": 10}  # that are named of a round at a point
+FEWEST_HOT = 2  # conflicts on a key that a note names
 MOST_PRINTED = 24  # rows in the terminal
 MOST_OPEN = 60  # rows of a table that is not folded away
 
@@ -29,6 +30,17 @@ class Conflicts(Subject):
     """Attempts at transactions that ended in a read conflict. They are shown with the transactions."""
 
     name = "conflicts"
+
+    def warnings(self, tables: Tables) -> Iterator[str]:
+        """Names the key or range with the most conflicts, if it has at least half of its round's."""
+        reads = list(_by_key(tables, 1)) if len(tables.conflicts) else []
+        totals = tables.conflicts.groupby(["point", "round"]).size() if reads else {}
+        hot = [(len(own), totals[point, label], label, read) for point, label, read, own in reads
+               if len(own) >= max(FEWEST_HOT, totals[point, label] / 2) and own["key"].nunique() == 1]
+        if hot:
+            count, total, label, read = max(hot, key=lambda own: own[0])
+            where = " in one configuration" * (len(tables.points) > 1)
+            yield f"{count:,} of the {total:,} read conflicts of {clipped(label)}{where} are on {read}"
 
 
 def name_read(code: str, key: str, range_end: str) -> str:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from typing import TYPE_CHECKING, Iterator, Sequence
 
@@ -13,7 +14,7 @@ import pandas as pd
 
 from .._base.points import Point
 from .._base.quantities import Quantity, has_intervals
-from .._base.text import print_table
+from .._base.text import clipped, print_table, shortened
 from .._figures import figures, report_figures
 from .._figures.report_page import Card, Section
 from .._store.measures import steps
@@ -31,6 +32,10 @@ LAST_STAGE = "The last stage ends when the client receives the commit status."
 OF_DEVICES = "devices"  # the round of devices that users programmed
 OF_PLATFORM = "platform"  # that of the platform's devices and applications
 OTHER_ROUNDS = (OF_DEVICES, OF_PLATFORM, "keyVerification")  # that are no workload's, and so not in caliper.csv
+# In a gateway's error: the first endorser's message, without the transaction ID that the peer adds to its own refusals.
+CHAINCODE_ERROR = re.compile(r"chaincode response \d+, (?:\w+ failed: transaction ID: \w+: )?(.+?)(?:; \S+:\d+: |$)",
+                             re.DOTALL)
+MOST_ERRORS, LONGEST = 2, 130  # that notes quote, and the characters of each
 # The stages of a transaction, each with the column of its end. The summary's `commit` is the sum of the last three.
 STAGES = {"retry": "attempt_s", "endorse": "endorsed_s", "submit": "ordered_s", "cut": "cut_s", "agree": "agreed_s",
           "validate": "committed_s"}
@@ -74,6 +79,18 @@ class Transactions(Activity):
 
     def reasons(self, events: pd.DataFrame) -> Counter[str]:
         return error_messages(events)
+
+    def warnings(self, tables: Tables) -> Iterator[str]:
+        """Quotes the most frequent errors that chaincodes returned, since their codes say only ABORTED or UNKNOWN."""
+        yield from super().warnings(tables)
+        failed = tables.events[tables.events["event"] == "failed"]
+        errors: Counter[tuple[str, str]] = Counter()
+        for label, cause, count in zip(failed["round"], failed["cause"], failed["count"]):
+            if found := CHAINCODE_ERROR.search(cause):
+                errors[label, found[1]] += int(count)
+        for label, error in list(dict(errors.most_common()))[:MOST_ERRORS]:
+            hint = "; set fabric.stateDatabase: CouchDB" * ("not supported for leveldb" in error)
+            yield f"the chaincode answered calls of {clipped(label)} with the error: {shortened(error, LONGEST)}{hint}"
 
     def spoken(self, flow: str) -> str:
         return "the devices' transactions" if flow == OF_DEVICES else flow
