@@ -70,7 +70,8 @@ DescribeScenario(const std::vector<SectionDescription>& others)
         Structure("answer", Shape::NAMES, "a list of quantities such as [p95 latency, loss]",
             "The quantities that answer the question, with the main quantity first. They have the "
             "same names as in the conditions of the command find. Default: loss and latency if "
-            "there are faults, else latency and throughput.").Optional().NotSwept(),
+            "there are faults or at least 1 % of a round's transactions fail, else latency and "
+            "throughput.").Optional().NotSwept(),
         Own("require", Form::TEXT, "",
             "A condition that every run has to meet, such as p95 latency < 1s and loss < 0.1%. "
             "Otherwise the exit code is 1. The value none removes the condition of an included "

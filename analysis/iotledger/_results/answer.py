@@ -146,6 +146,8 @@ def _make(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) ->
     asked = {*(own.label for own in figures), *(conditions.parse_term(text).quantity for text in named)}
     if conditions.ATTACKS in asked and reader.unjudged:
         warnings.append(f"'{conditions.ATTACKS}' does not judge {listed(reader.unjudged)}; see the report's events.")
+    if any(own.quantity == f"{prefix}.throughput" for own in figures for prefix in reader.failing_rounds):
+        warnings.append("As in Caliper, this throughput counts failed transactions. A condition counts only successes.")
     if any(own.quantity.startswith("energy.") for own in figures):
         warnings += [line for activity in tables.activities for line in activity.energy_notes(tables)]
     return Answer(
@@ -168,7 +170,7 @@ def _worst_flows(checks: Mapping[int, Sequence[gate.Check]]) -> list[str]:
 
 def _choose(reader: Reader, scenario: Mapping[str, Any], tables: Tables) -> list[list[Figure]]:
     """The figures of a scenario that names none that it has."""
-    has_faults = scenario.get("faults") or "faults" in tables.keys
+    has_faults = scenario.get("faults") or "faults" in tables.keys or reader.failing_rounds
     for texts in (WITH_FAULTS if has_faults else WITHOUT_FAULTS, WITHOUT_LATENCY):
         found = [own for text in texts if (own := reader.read(conditions.parse_term(text), is_default=True))]
         if found := found + [[own] for own in reader.recorded()[:MOST_RECORDED]]:

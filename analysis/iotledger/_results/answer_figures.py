@@ -45,6 +45,7 @@ TAMPERED = "tampered-send"  # the attack that `pubcheck.caught` judges, by the n
 # Faults that are attacks, each with the name under which it can be judged.
 ATTACKING = {"alter-data": "", "compromise": "", "forge-endorsement": "", "replay": "", "replay-token": "",
              "tamper-key": TAMPERED}
+MANY_FAILURES = 0.01  # share of a round's transactions
 RESOURCES = {"cpu": "CPU", "link": "link", "disk": "disk"}
 ONLY_DELIVERED = " (delivered messages only)"
 
@@ -133,6 +134,12 @@ class Reader:
     def _main(self) -> list[_Flow]:
         return [flow for flow in self._flows
                 if flow.name not in flow.activity.preparing and not flow.name.endswith(ACKS)] or self._flows
+
+    @cached_property
+    def failing_rounds(self) -> list[str]:
+        """The summary's prefixes of the rounds whose throughput, which is Caliper's, includes many failures."""
+        return [flow.prefix for flow in self._flows if f"{flow.prefix}.sendrate" in self._rows
+                and any(share >= MANY_FAILURES for share in self._loss(flow, "loss").values.values())]
 
     def read(self, term: Term, is_default: bool = False) -> list[Figure]:
         """A figure for each flow or quantity that a term names; none if the result has no such thing.
