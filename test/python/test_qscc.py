@@ -3,6 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Simulated clients read blocks through qscc. The rules and messages are those of Fabric's core/scc/qscc/query.go."""
 
+from pathlib import Path
+
 import iotledger as il
 import pytest
 
@@ -38,6 +40,27 @@ def test_each_function_has_its_own_acl_and_names_what_is_missing():
                        ("hash", "no such block hash [ff] in index"), ("channel", "Invalid chain ID, other"),
                        ("argument", "missing 3rd argument for GetBlockByTxID")):
         assert not answers[name] and said in answers[name].error
+
+
+def test_a_query_waits_for_no_commit(tmp_path):
+    costs = (Path(__file__).parents[2] / "profiles" / "fabric" / "epyc-2-core.yaml").read_text()
+    (tmp_path / "slow.yaml").write_text(costs.replace("WriteState: 100us", "WriteState: 500ms"))
+    longest = {}
+
+    async def reader(node):
+        await node.submit("CreateAsset", "a", "blue", 5, "Tomoko", 300)
+        for chaincode, *call in (("qscc", "GetChainInfo", "mychannel"), ("", "ReadAsset", "a")):
+            node.submit("TransferAsset", "a", "Max")
+            for _ in range(30):
+                began = node.now
+                assert await node.evaluate(*call, chaincode=chaincode)
+                longest[chaincode] = max(longest.get(chaincode, 0), node.now - began)
+                await node.sleep(0.05)
+
+    il.run({"network": {"fidelity": "message"}, "devices": {"reader": {"program": reader}},
+            "fabric": {**FABRIC, "costs": str(tmp_path / "slow.yaml")}})
+
+    assert longest["qscc"] < 0.1 and longest[""] > 0.4
 
 
 @pytest.mark.parametrize("sdk", ["fabric-gateway", "fabric-network"])

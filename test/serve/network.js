@@ -72,6 +72,19 @@ async function main() {
         found.transactionEnvelope.payload.header.channel_header.tx_id === transaction.getTransactionId()];
     seen.missing = await qscc('GetBlockByNumber', '99').catch((error) => error.message);
 
+    // `peer channel getinfo` names no channel in its header.
+    seen.withoutChannel = [];
+    for (const own of [network, other]) {
+        const { client, identityContext } = own.getGateway();
+        const nowhere = client.newChannel('nowhere');
+        nowhere.name = '';
+        const query = nowhere.newQuery('qscc');
+        query.build(identityContext, { fcn: 'GetChainInfo', args: ['mychannel'] });
+        query.sign(identityContext);
+        const { responses: [answer], errors } = await query.send({ targets: channel.getEndorsers('Org1MSP').slice(0, 1) });
+        seen.withoutChannel.push(answer ? [answer.response.status, answer.endorsement ?? null] : errors[0].details);
+    }
+
     // The orderer's Deliver, which this SDK has no class for.
     const { orderer } = require('fabric-protos').services;
     const { endpoint } = channel.getCommitters()[0];

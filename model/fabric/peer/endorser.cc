@@ -105,7 +105,7 @@ struct Endorser::Job
     PeerChannel* channel{nullptr}; //!< null until it is found
     MspManager::Identity creator;  //!< null unless it may propose
     ChaincodeContainer::Result result;
-    uint64_t height{0};    //!< [block] of the ledger that it has read
+    uint64_t height{0}; //!< [block] of the ledger that it has read
     CouchSimulation couchDb;
     uint64_t execution{0}; //!< its number
     Time overdueAt;        //!< when the chaincode is given up
@@ -150,10 +150,16 @@ Endorser::Check(const JobPtr& job)
     }
     job->unpacked = std::move(*unpacked);
     const auto& up = job->unpacked;
-    const auto channel = m_channels.find(up.channelHeader.channel_id());
+    // `peer channel getinfo` names the channel only in the arguments.
+    const bool hasNoChannel = up.chaincode == QSCC && up.channelHeader.channel_id().empty();
+    const auto channel =
+        m_channels.find(hasNoChannel && up.input.args_size() > 1 ? up.input.args(1)
+                                                                 : up.channelHeader.channel_id());
     if (channel == m_channels.end())
     {
-        Refuse(job, "channel '" + up.channelHeader.channel_id() + "' not found", false);
+        hasNoChannel
+            ? Query(job) // it says what is wrong with them
+            : Refuse(job, "channel '" + up.channelHeader.channel_id() + "' not found", false);
         return;
     }
     job->channel = channel->second.get();
@@ -165,9 +171,14 @@ Endorser::Check(const JobPtr& job)
             Refuse(job, error, true);
             return;
         }
+        if (job->unpacked.chaincode == QSCC) // it reads no state, so it waits for no commit
+        {
+            Query(job);
+            return;
+        }
         job->channel->lock.LockForReading([this, job] {
             job->isLocked = true;
-            job->unpacked.chaincode == QSCC ? Query(job) : Simulate(job);
+            Simulate(job);
         });
     });
 }
@@ -185,6 +196,12 @@ Endorser::Admit(Job& job, Time& cost) const
     if (!verdict.identity)
     {
         return verdict.error;
+    }
+    if (up.channelHeader.channel_id().empty() && // only the peer's own MSP applies
+        verdict.identity->GetMspId() != m_runtime.environment.signer->GetIdentity().GetMspId())
+    {
+        return "error validating proposal: access denied: channel [] creator org unknown, creator "
+               "is malformed";
     }
     if (job.channel->kept.ledger.HasTransaction(up.GetTransactionId()))
     {
@@ -370,6 +387,11 @@ Endorser::Endorse(const JobPtr& job)
     const auto payload = MakeResponsePayload(job->unpacked.Hash(), action);
     auto& response = job->outcome.response;
     *response.mutable_response() = *answer;
+    if (job->unpacked.channelHeader.channel_id().empty()) // Fabric endorses only on a channel
+    {
+        Finish(job);
+        return;
+    }
     response.set_payload(ToText(payload));
     const auto& arguments = job->unpacked.input.args();
     m_runtime.traces.proposalExecuted({job->channel->GetName(),
