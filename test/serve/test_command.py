@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The command: its ports, its clock, its files, and what it refuses."""
 
+import re
 import shutil
 import socket
 import subprocess
@@ -63,6 +64,10 @@ def test_other_addresses_and_usual_ports_are_opened_when_asked_for(tmp_path):
     assert "mqtt at 0.0.0.0:1883" in first_line("broker-crash", "--mqtt", "0.0.0.0:1883", "--allow-remote")
     assert "mqtt at 127.0.0.1:8883 with TLS" in first_line("telemetry")
     assert "fabric at 127.0.0.1:7051 with TLS (guest1 to peer1.org1, and 3 more)" in first_line("fabric-quickstart")
+    remote = ("fabric-quickstart", "--fabric", "0.0.0.0:7051", "--allow-remote")
+    assert re.findall(r"(\w+) at ([\d.]+)", first_line(*remote)) == [
+        ("fabric", "0.0.0.0"), ("orderer", "127.0.0.1"), ("ca", "127.0.0.1")]
+    assert "orderer at 0.0.0.0:7050" in first_line(*remote, "--orderer", "0.0.0.0:7050")
 
 
 @pytest.mark.parametrize("speed", [0.5, 1, 4])

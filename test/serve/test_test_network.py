@@ -48,6 +48,8 @@ def test_older_sdk_enrolls_discovers_submits_and_reads_blocks(tmp_path, network)
             "attributes": {"hf.Affiliation": "org1.department1", "hf.EnrollmentID": "meter7", "hf.Type": "client",
                            "site": "north"},
             "asked": {"floor": "2"}, "refusals": [20, 74, 71],
+            "withoutChannel": [[200, None], "error validating proposal: access denied: channel [] creator org unknown, "
+                               "creator is malformed"],
             "result": "5", "event": ["added", "5"], "withoutDiscovery": "2", "qscc": [True] * 4, "delivered": 1}
         served.check_replay()
 
@@ -93,5 +95,5 @@ def test_option_opens_the_ports_of_the_test_network_with_its_files(tmp_path):
     profile = json.loads((folder / "connection-org2.json").read_text())
     peer = profile["peers"]["peer0.org2.example.com"]
     authority = profile["certificateAuthorities"]["ca.org2.example.com"]
-    assert (peer["url"], authority["url"]) == ("grpcs://localhost:9051", "https://localhost:8054")
+    assert (peer["url"], authority["url"]) == ("grpcs://localhost:9051", "https://127.0.0.1:8054")
     assert peer["tlsCACerts"]["pem"] == (folder / "peers/peer0.org2.example.com/tls/ca.crt").read_text()

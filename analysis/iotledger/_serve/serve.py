@@ -221,7 +221,9 @@ def _open_ports(described: Sequence[Mapping[str, str]], named: Mapping[str, Sequ
             servers = {"orderer": "the orderers", "ca": "the organizations"}.get(protocol, f"serve.{protocol}")
             raise ValueError(f"--{protocol}: expected no more ports than the {len(ports)} of {servers}, "
                              f"got {len(listeners)}")
-        model = listeners or (named["fabric"] if protocol != "mqtt" else ())  # whose host the others share
+        # The others share the host of the first. Other machines reach only the protocols that the user opens to them.
+        local = [own for own in named["fabric"] if protocol != "mqtt" and Address(*own.getsockname()[:2]).is_loopback]
+        model = listeners or local
         fixed = dict(TEST_NETWORK.get(protocol, {})) if wishes.is_test_network else {}
         for number, (port, listener) in enumerate(itertools.zip_longest(ports, listeners)):
             chosen = fixed.pop(port.get("domain", ""), 0)

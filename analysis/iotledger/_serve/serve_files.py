@@ -81,6 +81,8 @@ def _connection_profile(name: str, ports: Sequence[Port], credentials: Mapping[s
 def _url(scheme: str, port: Port) -> str:
     address = Address.parse(port["address"])
     host = LOCAL_HOSTS.get(address.host, address.host)
+    if host == "localhost" and port["protocol"] == "ca":  # unlike gRPC, an HTTP client may try only ::1
+        host = LOOPBACK
     return f"{scheme}{'s' * (port['tls'] == 'true')}://{address._replace(host=host)}"
 
 
