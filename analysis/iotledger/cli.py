@@ -18,7 +18,7 @@ from typing import Sequence
 
 from ._base import interrupts, places
 from ._commands import bench, calibrate, compare, find, report, reproduce, run, serve, trace
-from ._commands import check, explain, init, listing
+from ._commands import caliper_options, check, explain, init, listing
 from ._commands.arguments import Parser
 from ._commands.errors import BAD_INPUT, FAILED, BadInput, one_line, warn
 
@@ -35,7 +35,7 @@ def main(arguments: Sequence[str] | None = None, run_point: str = RUN_POINT) -> 
         from ._runs import executors
 
         executors.join_if_asked(arguments)
-    options = make_parser().parse_args([_utf8(text) for text in arguments])
+    options = make_parser().parse_args(caliper_options.without_other_flags([_utf8(text) for text in arguments]))
     options.run_point = run_point
     interrupts.heed()
     try:

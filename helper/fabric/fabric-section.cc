@@ -289,7 +289,7 @@ class FabricSection : public Section
                          point.MayBeIncomplete() || hasPlatform || point.Has("devices") ||
                              point.Has("serve"),
                          ledger) ||
-            point.Find("workload.network"))
+            point.Find("workload.network") || ledger.workload.RunsModules())
         {
             ConnectAsCaliper(point, ledger);
         }

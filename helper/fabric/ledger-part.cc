@@ -191,7 +191,7 @@ LedgerPart::Write(const std::string& folder) const
     }
     if (m_modules)
     {
-        m_modules->WriteLog(folder + "/caliper.log");
+        m_modules->Write(folder);
     }
     if (m_network.traces.exportBlocks)
     {

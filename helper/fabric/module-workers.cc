@@ -15,12 +15,17 @@
 #include "ns3/simulator.h"
 
 #include <algorithm>
+#include <cerrno>
+#include <cstdlib>
+#include <cstring>
+#include <filesystem>
 #include <fstream>
 #include <iomanip>
 #include <limits>
 #include <nlohmann/json.hpp>
 #include <sstream>
 #include <stdexcept>
+#include <sys/stat.h>
 #include <utility>
 
 namespace ns3
@@ -57,6 +62,57 @@ DecodeModuleRequest(const nlohmann::json& asked)
     return request;
 }
 
+/// @return a new temporary folder, by a path without links. @throws ProgramError
+std::string
+MakeScratchFolder()
+{
+    const char* named = std::getenv("TMPDIR");
+    const std::string parent = named && *named ? named : "/tmp";
+    std::error_code error;
+    auto path = (std::filesystem::canonical(parent, error) / "iot-ledger-caliper-XXXXXX").string();
+    if (error || !mkdtemp(path.data()))
+    {
+        throw ProgramError("cannot create a folder in " + parent + ": " +
+                           (error ? error.message() : std::strerror(errno)));
+    }
+    return path;
+}
+
+/// Copies the files that modules have written. Those that were given to them have the time 0.
+void
+KeepWrittenFiles(const std::filesystem::path& workspace, const std::filesystem::path& target)
+{
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(workspace))
+    {
+        struct stat status = {};
+        if (lstat(entry.path().c_str(), &status) == 0 && S_ISREG(status.st_mode) &&
+            status.st_mtime != 0)
+        {
+            const auto copy = target / entry.path().lexically_relative(workspace);
+            std::filesystem::create_directories(copy.parent_path());
+            std::filesystem::copy_file(entry,
+                                       copy,
+                                       std::filesystem::copy_options::overwrite_existing);
+        }
+    }
+}
+
+/// @return the last lines of a log, each after a line break.
+std::string
+GetLastLogLines(const std::string& log)
+{
+    constexpr std::size_t MOST_BYTES = 8'192;
+    constexpr std::ptrdiff_t MOST_LINES = 20;
+    std::string tail = "\n" + log;
+    tail.pop_back();
+    tail.erase(0, tail.find('\n', tail.size() - std::min(tail.size(), MOST_BYTES)));
+    while (std::count(tail.begin(), tail.end(), '\n') > MOST_LINES)
+    {
+        tail.erase(0, tail.find('\n', 1));
+    }
+    return tail;
+}
+
 } // namespace
 
 /// The requests of one call of sendRequests.
@@ -87,7 +143,15 @@ ModuleWorkers::ModuleWorkers(const ScenarioPoint& scenario,
     }
 }
 
-ModuleWorkers::~ModuleWorkers() = default;
+ModuleWorkers::~ModuleWorkers()
+{
+    m_workers.clear();
+    if (!m_scratch.empty())
+    {
+        std::error_code ignored;
+        std::filesystem::remove_all(m_scratch, ignored); // it follows no link
+    }
+}
 
 void
 ModuleWorkers::SetStepEndedCallback(std::function<void(const std::string&)> ended)
@@ -196,8 +260,13 @@ ModuleWorkers::GetWarnings() const
 }
 
 void
-ModuleWorkers::WriteLog(const std::string& path) const
+ModuleWorkers::Write(const std::string& folder) const
 {
+    if (!m_workspace.empty())
+    {
+        KeepWrittenFiles(m_workspace, folder + "/workspace");
+    }
+    const auto path = folder + "/caliper.log";
     if (!m_log.empty() && !(std::ofstream(path, std::ios::binary) << m_log << std::flush))
     {
         throw std::runtime_error(path + ": cannot write: the modules' log");
@@ -232,6 +301,8 @@ ModuleWorkers::DescribeNetwork() const
 {
     nlohmann::json start{{"type", "start"},
                          {"workspace", m_scenario.GetText("workload.workspace")},
+                         {"scratch", m_scratch},
+                         {"isNamed", m_scenario.GetText("fabric.chaincodeName") != "none"},
                          {"epoch", DEFAULT_EPOCH},
                          {"workers", m_settings.workers},
                          {"channels", m_settings.channels},
@@ -261,6 +332,7 @@ ModuleWorkers::DescribeNetwork() const
             {{"number", number},
              {"worker", number % m_settings.workers},
              {"msp", client->GetIdentity().GetMspId()},
+             {"name", client->GetIdentity().GetCommonName()},
              {"channel", m_network.GetChannels(client->GetIdentity()).at(0)}});
         ++number;
     }
@@ -279,6 +351,7 @@ ModuleWorkers::StartProcesses()
     {
         try
         {
+            m_scratch = m_scratch.empty() ? MakeScratchFolder() : m_scratch;
             m_workers[worker].process = std::make_unique<ModuleProcess>(timeout);
         }
         catch (const ProgramError& error)
@@ -331,6 +404,7 @@ ModuleWorkers::Tell(uint32_t worker, nlohmann::json event)
         return;
     }
     event["now"] = Simulator::Now().GetNanoSeconds();
+    event["shared"] = m_shared;
     try
     {
         auto& process = *m_workers[worker].process;
@@ -351,7 +425,9 @@ ModuleWorkers::Tell(uint32_t worker, nlohmann::json event)
 void
 ModuleWorkers::HandleAnswer(uint32_t worker, const nlohmann::json& answer)
 {
-    AddToLog(worker, answer.value("printed", ""));
+    m_shared = answer.value("shared", m_shared);
+    m_workspace = answer.value("workspace", m_workspace);
+    AddToLog(worker, WithoutScratch(answer.value("printed", "")));
     if (answer.contains("error"))
     {
         Fail(worker, answer.at("error").get<std::string>());
@@ -360,7 +436,7 @@ ModuleWorkers::HandleAnswer(uint32_t worker, const nlohmann::json& answer)
     if (answer.contains("warning") && m_warnings.empty())
     {
         m_warnings.push_back(DescribePlace(worker) + ": cleanupWorkloadModule failed: " +
-                             answer.at("warning").get<std::string>());
+                             WithoutScratch(answer.at("warning").get<std::string>()));
     }
     SetTimer(worker, answer);
     if (answer.contains("batches"))
@@ -467,6 +543,18 @@ ModuleWorkers::AddToLog(uint32_t worker, const std::string& text)
         m_log.size() > LONGEST ? "The rest is omitted, because the log has reached 16 MB.\n" : "";
 }
 
+/// @return a text in which the paths of copied files are those of their originals.
+std::string
+ModuleWorkers::WithoutScratch(std::string text) const
+{
+    for (std::size_t at = 0;
+         !m_scratch.empty() && (at = text.find(m_scratch, at)) != std::string::npos;)
+    {
+        text.erase(at, m_scratch.size());
+    }
+    return text;
+}
+
 std::string
 ModuleWorkers::DescribePlace(uint32_t worker) const
 {
@@ -477,7 +565,7 @@ ModuleWorkers::DescribePlace(uint32_t worker) const
 void
 ModuleWorkers::Fail(uint32_t worker, const std::string& reason)
 {
-    m_failure = DescribePlace(worker) + ": " + reason;
+    m_failure = DescribePlace(worker) + ": " + WithoutScratch(reason) + GetLastLogLines(m_log);
     Stop();
     Simulator::Stop();
 }

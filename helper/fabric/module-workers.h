@@ -61,11 +61,13 @@ class ModuleWorkers : public ModuleRunner
     void Stop();    //!< ends the processes; the modules hear of nothing more
     void EndStep(); //!< ends an initialization or cleanup that the end of the run has cut short
 
-    const std::string& GetFailure() const; //!< @return one line; empty if no module has failed
+    /// @return one line, followed by the last lines of the log; empty if no module has failed
+    const std::string& GetFailure() const;
     const std::vector<std::string>& GetWarnings() const;
 
-    /// Writes what the modules have printed, if anything. @throws std::runtime_error
-    void WriteLog(const std::string& path) const;
+    /// Writes what the modules have printed to caliper.log, and their files to workspace/, if there
+    /// are any. @throws std::runtime_error
+    void Write(const std::string& folder) const;
 
   private:
     struct Worker
@@ -98,6 +100,7 @@ class ModuleWorkers : public ModuleRunner
     void SendBatch(uint32_t worker, const nlohmann::json& asked);
     void HandleResult(Batch& batch, std::size_t index, const TransactionResult& result);
     void AddToLog(uint32_t worker, const std::string& text);
+    std::string WithoutScratch(std::string text) const;
     std::string DescribePlace(uint32_t worker) const;
     void Fail(uint32_t worker, const std::string& reason);
 
@@ -110,6 +113,9 @@ class ModuleWorkers : public ModuleRunner
     Ptr<UniformRandomVariable> m_seeds;
     std::function<void(const std::string& label)> m_stepEnded;
 
+    std::string m_scratch;   //!< a temporary folder, below which the workers copy the workspace
+    std::string m_workspace; //!< that copy; empty if they use the original
+    std::string m_shared;    //!< what all workers have to agree on, as the last one has left it
     std::vector<Worker> m_workers;
     uint32_t m_round{0};
     std::deque<Phase> m_phases;  //!< all so far, since transactions refer to them

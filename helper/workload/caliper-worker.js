@@ -12,7 +12,9 @@
 //     answer   batches   the calls of sendRequests since the event
 //              wake      when the next timer is due [ns]
 //              isDone    initialize or cleanup has ended
+//              workspace the run's own copy of it, if this worker has made one
 //              printed, warning, error
+//     both     shared    JSON text of what all workers agree on; in an answer only if it has changed
 //
 // Source of the interfaces: Hyperledger Caliper 0.6.0, caliper-core (caliper-worker.js, connector-base.js,
 // transaction-status.js) and caliper-fabric (PeerGateway.js, v2/FabricGateway.js).
@@ -38,6 +40,16 @@
     let setup; // the event start
     let now = 0;
     let answer = {};
+    let sharedText = '';
+    let shared = {
+        workspace: undefined, // the folder in which the modules run
+        mainContract: undefined, // the ID that stands for fabric.chaincode
+        identities: [], // the MSP and name of each invoker so far, without a network file
+    };
+
+    function share(changes) {
+        answer.shared = sharedText = stringify(Object.assign(shared, changes));
+    }
 
     // Simulated time
 
@@ -254,12 +266,30 @@
         async cleanupWorkloadModule() {}
     }
 
+    /** ConfigUtil without the package: it has neither Caliper's defaults nor a parser for caliper.yaml. */
+    function makeSettings() {
+        const memory = new Map();
+        const file = path.join(shared.workspace, 'caliper.yaml');
+        const isInFile = (name) => fs.existsSync(file) && fs.readFileSync(file).includes(`${name.split('-').at(-1)}:`);
+        return {
+            set: (name, value) => void memory.set(name, value),
+            get(name, otherwise) {
+                const value = memory.get(name) ?? toValue(process.env[name.toUpperCase().replaceAll('-', '_')]);
+                if (value === undefined && isInFile(name)) {
+                    throw new Error(
+                        `reading ${name} from caliper.yaml needs @hyperledger/caliper-core in the workspace`);
+                }
+                return value ?? otherwise;
+            },
+        };
+    }
+
     /** Provides the common parts of caliper-core, and takes all others from the installed package. */
     function provideCaliper() {
         const CORE = '@hyperledger/caliper-core';
         const load = Module._load;
+        const parent = { paths: Module._nodeModulePaths(shared.workspace), children: [] };
         const installed = (what) => {
-            const parent = { paths: Module._nodeModulePaths(process.cwd()), children: [] };
             try {
                 return load(CORE, parent, false);
             } catch (error) {
@@ -278,14 +308,13 @@
             sleep: (delay) => sleep(delay),
             getLogger,
             log: (...values) => console.log(...values),
-            resolvePath: (file, root) => path.resolve(root || workspace, file),
+            resolvePath: (file, root) => path.resolve(root || shared.workspace, file),
             checkDefined: (value) => value !== undefined && value !== null,
             checkProperty: (object, name) => Object.hasOwn(object, name) && CaliperUtils.checkDefined(object[name]),
             millisToSeconds: (value) => value / 1000,
         }, 'CaliperUtils');
-        const ConfigUtil = orInstalled({
-            get: (name, otherwise) => process.env[name.toUpperCase().replaceAll('-', '_')] ?? otherwise,
-        }, 'ConfigUtil');
+        const isInstalled = parent.paths.some((folder) => fs.existsSync(path.join(folder, CORE)));
+        const ConfigUtil = orInstalled(isInstalled ? {} : makeSettings(), 'ConfigUtil');
         const core = orInstalled({ CaliperUtils, ConfigUtil, TxStatus, WorkloadModuleBase, WorkloadModuleInterface });
         const files = new Map([
             ['', core], ['/index', core], ['/lib/common/utils/caliper-utils', CaliperUtils],
@@ -301,9 +330,19 @@
 
     // The connector
 
-    const identitiesSeen = new Map(); // names by MSP, without a network file
     let turn = 0;
-    let mainContract; // the ID that stands for fabric.chaincode
+
+    /** Without a network file, the n-th name that any worker uses in an MSP stands for its n-th identity. */
+    function findUnlistedClient(msp, name, own) {
+        if (name && !shared.identities.some((seen) => seen.msp === msp && seen.name === name)) {
+            share({ identities: [...shared.identities, { msp, name }] });
+        }
+        const ofMsp = (some) => some.filter((one) => one.msp === msp);
+        const place = name ? ofMsp(shared.identities).findIndex((seen) => seen.name === name) : 0;
+        const identity = [...new Set(ofMsp(setup.clients).map((client) => client.name))][place];
+        const hasIt = (client) => client.msp === msp && client.name === identity;
+        return own.find(hasIt) ?? setup.clients.find(hasIt);
+    }
 
     /** The client that has the identity of a request. */
     function findClient({ invokerMspId, invokerIdentity }) {
@@ -313,23 +352,18 @@
             return own[turn++ % own.length];
         }
         const msp = invokerMspId || invokers[0]?.msp || clients[0].msp;
-        let names = invokers.filter((invoker) => invoker.msp === msp).map((invoker) => invoker.name);
-        if (invokers.length === 0) {
-            names = identitiesSeen.get(msp) ?? [];
-            identitiesSeen.set(msp, names);
-            if (invokerIdentity && !names.includes(invokerIdentity)) {
-                names.push(invokerIdentity);
-            }
-        } else if (!(invokerIdentity ? names.includes(invokerIdentity) : names.length > 0)) {
+        const names = invokers.filter((invoker) => invoker.msp === msp).map((invoker) => invoker.name);
+        if (invokers.length > 0 && !(invokerIdentity ? names.includes(invokerIdentity) : names.length > 0)) {
             const name = invokerIdentity ? `${invokerIdentity} ` : '';
             throw new Error(`the network file has no identity ${name}in ${msp}`);
         }
         const ofMsp = (some) => some.filter((client) => client.msp === msp);
         const candidates = ofMsp(ofMsp(own).length > 0 ? own : clients);
-        const client = candidates[invokerIdentity ? names.indexOf(invokerIdentity) : 0];
+        const client = invokers.length === 0 ? findUnlistedClient(msp, invokerIdentity, own)
+            : candidates[invokerIdentity ? names.indexOf(invokerIdentity) : 0];
         if (!client) {
             throw new Error(`no client is left for ${invokerIdentity ?? 'an invoker'} in ${msp}: name Caliper's `
-                + 'network file in workload.network, or add to workload.gateways and workload.clients');
+                + 'network file in workload.network, or add to workload.gateways, clients and identities');
         }
         return client;
     }
@@ -354,13 +388,16 @@
         if (!simulated) {
             throw new Error(`the channel ${channel} is not simulated, only ${channels.join(', ')}`);
         }
-        if (chaincodes.indexOf(id) > 0) {
+        if (id === 'qscc' || chaincodes.indexOf(id) > 0) {
             return { channel: simulated, chaincode: id };
         }
-        mainContract ??= id;
-        if (id !== mainContract) {
+        if (!shared.mainContract) {
+            const isListed = setup.isNamed && contracts.some((own) => own.id === chaincodes[0]);
+            share({ mainContract: isListed ? chaincodes[0] : id });
+        }
+        if (id !== shared.mainContract) {
             throw new Error(`the contract ${id} has no chaincode, because fabric.chaincode already stands for `
-                + `${mainContract}: add it to fabric.chaincodes`);
+                + `${shared.mainContract}: add it to fabric.chaincodes`);
         }
         return { channel: simulated, chaincode: chaincodes[0] };
     }
@@ -443,24 +480,64 @@
     // The worker
 
     const connector = new Connector();
-    let workspace;
     let workload;
     let isAwaited = false; // the simulator waits for initialize or cleanup to end
 
-    /** The original of a workspace that was copied into results, while its files are unchanged: it has the packages. */
-    function findOriginal(copy) {
-        try {
-            const { origin, files } = parse(fs.readFileSync(path.join(copy, '.origin.json')));
-            const read = (folder, name) => fs.readFileSync(path.join(folder, name));
-            return files.every((name) => read(origin, name).equals(read(copy, name))) ? origin : copy;
-        } catch {
-            return copy;
+    /**
+     * Gives the run a workspace of its own, so that the files that modules write reach neither the inputs nor other
+     * runs. Its path is that of the original, below setup.scratch. It has copies of the files that the results keep,
+     * with the time 0, and links to all else in the original, such as the packages.
+     *
+     * @param stored the workspace in the results
+     * @return undefined if `stored` is an original
+     */
+    function copyWorkspace(stored) {
+        if (!fs.existsSync(path.join(stored, '.origin.json'))) {
+            return undefined;
         }
+        const { origin, files } = parse(fs.readFileSync(path.join(stored, '.origin.json')));
+        const base = path.resolve(fs.existsSync(origin) ? origin : stored);
+        const inScratch = (file) => path.join(setup.scratch, file);
+        const link = (file) => {
+            if (!fs.lstatSync(inScratch(file), { throwIfNoEntry: false })) {
+                fs.symlinkSync(file, inScratch(file));
+            }
+        };
+        const list = (folder) => {
+            try {
+                return fs.readdirSync(folder, { withFileTypes: true });
+            } catch {
+                return []; // it is gone, or not ours to read
+            }
+        };
+        const used = new Set([base]); // the folders with copies, and those between them and the workspace
+        fs.mkdirSync(inScratch(base), { recursive: true });
+        for (const name of files) {
+            const file = path.resolve(base, name);
+            fs.mkdirSync(inScratch(path.dirname(file)), { recursive: true });
+            fs.writeFileSync(inScratch(file), fs.readFileSync(path.join(stored, name)));
+            fs.utimesSync(inScratch(file), 0, 0);
+            for (let part = path.dirname(name); part !== path.dirname(part); part = path.dirname(part)) {
+                used.add(path.resolve(base, part));
+            }
+        }
+        const linked = new Set([...used, path.dirname(base)]);
+        for (const folder of [...used].filter((own) => `${own}/`.startsWith(`${base}/`))) {
+            // A module may write into a folder from which it reads nothing.
+            const isOrdinary = (entry) => entry.isDirectory() && !/^\.|^node_modules$/.test(entry.name);
+            for (const entry of list(folder).filter(isOrdinary)) {
+                fs.mkdirSync(inScratch(path.join(folder, entry.name)), { recursive: true });
+                linked.add(path.join(folder, entry.name));
+            }
+        }
+        linked.forEach((folder) => list(folder).forEach((entry) => link(path.join(folder, entry.name))));
+        Module._nodeModulePaths(base).filter((folder) => fs.existsSync(folder)).forEach(link);
+        return inScratch(base);
     }
 
     function createModule(name) {
-        const requireHere = Module.createRequire(path.join(workspace, 'index.js'));
-        const file = path.resolve(workspace, name);
+        const requireHere = Module.createRequire(path.join(shared.workspace, 'index.js'));
+        const file = path.resolve(shared.workspace, name);
         const exported = requireHere(fs.existsSync(file) || fs.existsSync(`${file}.js`) ? file : name);
         if (typeof exported.createWorkloadModule !== 'function') {
             throw new Error('it does not export the function createWorkloadModule');
@@ -489,10 +566,13 @@
     const handlers = {
         start(event) {
             setup = event;
-            workspace = findOriginal(setup.workspace);
+            if (!shared.workspace) {
+                answer.workspace = copyWorkspace(setup.workspace);
+                share({ workspace: answer.workspace ?? setup.workspace });
+            }
             process.title = `iot-ledger: Caliper worker ${setup.worker}`;
-            process.chdir(workspace);
-            process.env.CALIPER_WORKSPACE = workspace;
+            process.chdir(shared.workspace);
+            process.env.CALIPER_WORKSPACE = shared.workspace;
             process.env.CALIPER_LOGGING_TARGETS_FILE_ENABLED = 'false';
             process.exit = (code = 0) => {
                 fail(new Error(`it called process.exit(${code})`));
@@ -573,6 +653,9 @@
     function handleNextEvent() {
         const event = readEvent();
         now = event.now;
+        if (event.shared !== sharedText) {
+            shared = parse(sharedText = event.shared);
+        }
         keepAlive(() => Promise.resolve(handlers[event.type](event)).catch(fail));
     }
 

@@ -29,6 +29,14 @@ namespace iotledger
 namespace
 {
 
+/// @return whether a controller, or one within it, is closed-loop.
+bool
+HasClosedLoop(const RateControlSpec& spec)
+{
+    return spec.type == "closed-loop" ||
+           std::any_of(spec.controllers.begin(), spec.controllers.end(), HasClosedLoop);
+}
+
 /// @return a field of a round that must be a text. @throws ScenarioError
 const ScenarioValue&
 FindText(const ScenarioValue& map,
@@ -299,6 +307,14 @@ RoundReader::ReadRound(const ScenarioValue& round, const std::string& name)
 
     RateControlReader reader(m_workers, spec.txDuration, m_ineffective);
     spec.rateControl = reader.Read(GetField(round, "rateControl"), name + ".rateControl");
+    // A slot stays free until it has a request, so a module that waits would be called endlessly.
+    if (!spec.module.empty() && HasClosedLoop(spec.rateControl))
+    {
+        throw ScenarioError(GetField(round, "rateControl").location,
+                            name + ".rateControl",
+                            "another controller in a round with a module, such as fixed-load",
+                            "closed-loop");
+    }
     return spec;
 }
 

@@ -15,6 +15,7 @@ import iotledger as il
 import pandas as pd
 import pytest
 import yaml
+from test_real_chaincode import examples, needs_node  # noqa: F401
 
 pytestmark = pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js")
 
@@ -63,10 +64,10 @@ def command(folder, *arguments):
 
 
 def workers_in(folder):
-    """The processes whose current folder this is."""
+    """The processes whose current folder this is, or a copy of it."""
     def is_in(process):
         try:
-            return os.readlink(process / "cwd") == str(folder)
+            return str(folder) in os.readlink(process / "cwd")
         except OSError:
             return False
 
@@ -77,7 +78,8 @@ def workers_in(folder):
     ("message", {"type": "fixed-load", "opts": {"transactionLoad": 4}}), ("packet", rate(20))])
 def test_a_module_gives_the_times_of_the_operation_that_describes_it(tmp_path, fidelity, control):
     submit = "await this.send(create(`asset${count++ * this.totalWorkers + this.workerIndex}`));"
-    written = scenario(tmp_path, submit, rounds=[{"txNumber": 12, "rateControl": control}], workers=2, clients=2)
+    written = scenario(tmp_path, submit, rounds=[{"txNumber": 12, "rateControl": control}], workers=2, clients=2,
+                       identities=1, gateways=["peer1.org1"], connections="caliper")
     written["network"]["fidelity"] = fidelity
     real, _ = run(tmp_path, written)
     workload = written["workload"]
@@ -216,6 +218,8 @@ def test_a_module_sees_a_crash_and_the_time_limit_ends_its_round(tmp_path):
      r"workload.moduleTimeout, 2s \| at submitTransaction \(.*load.js:9:"),
     ({"submit": "process.exit(3);"}, r"process.exit\(3\).*load.js:9:"),
     ({"submit": "process.reallyExit(4);"}, "Node.js has ended with exit code 4"),
+    ({"submit": "say('asking'); JSON.parse((await this.send(call('ReadAsset', 'none'))).GetResult());"},
+     r'(?s)end of JSON input.*\n.*worker 0: "asking".*ReadAsset failed: .*none does not exist'),
 ])
 def test_a_module_that_fails_ends_the_run_with_its_stack_and_leaves_no_process(tmp_path, parts, expected):
     with pytest.raises(il.RunError, match=expected):
@@ -226,6 +230,119 @@ def test_a_module_that_fails_ends_the_run_with_its_stack_and_leaves_no_process(t
 def test_a_missing_module_is_refused_before_the_run(tmp_path):
     with pytest.raises(il.ScenarioError, match=r"module: expected a module in the workspace .*, got 'lod.js'"):
         il.Scenario.of(scenario(tmp_path, rounds=[{"module": "lod.js"}]))
+
+
+@pytest.mark.parametrize("is_nested", [False, True])
+def test_closed_loop_is_refused_because_a_module_need_not_send_at_once(tmp_path, is_nested):
+    control = {"type": "closed-loop", "opts": {"slots": 2}}
+    if is_nested:
+        control = {"type": "composite-rate", "opts": {"weights": [1, 1], "rateControllers": [rate(5), control]}}
+    with pytest.raises(il.ScenarioError, match="rateControl.*such as fixed-load.*got 'closed-loop'"):
+        il.Scenario.of(scenario(tmp_path, rounds=[{"rateControl": control}]))
+
+
+def test_qscc_is_the_system_chaincode_and_workers_agree_on_the_main_contract(tmp_path):
+    info = "{ ...call('GetChainInfo', 'mychannel'), contractId: 'qscc', readOnly: true }"
+    result, said = run(tmp_path, scenario(tmp_path, workers=2, rounds=[{"txNumber": 2}], initialize=f"""
+        say((await this.send({info})).GetStatus());
+        await this.send({{ ...create('x'), contractId: ['basic', 'other'][this.workerIndex] }})
+            .then((own) => say(own.GetStatus()), (error) => say(error.message));"""))
+
+    assert [own[2] for own in said if own[1] == 0] == ["success", "success"]
+    assert [own[2] for own in said if own[1] == 1] == [
+        "success", "the contract other has no chaincode, because fabric.chaincode already stands for basic: "
+        "add it to fabric.chaincodes"]
+    assert result.caliper["Succ"].tolist() == [2]
+
+
+class Owner:
+    def Who(self, state):
+        return state.client.name
+
+
+def test_without_a_network_file_all_workers_have_the_same_identities(tmp_path):
+    ask = """const names = this.roundArguments.names ?? [undefined, undefined, undefined];
+        for (const invokerIdentity of this.workerIndex ? names.reverse() : names) {
+            const answer = await this.send({ ...call('Who'), readOnly: true, invokerIdentity });
+            say([invokerIdentity, answer.GetResult().toString()]);
+        }"""
+    options = {"initialize": ask, "submit": "await this.send({ ...call('Who'), readOnly: true });", "workers": 2,
+               "fabric": {**LEDGER, "chaincode": Owner}}
+    _, unnamed = run(tmp_path, scenario(tmp_path, **options))
+    _, named = run(tmp_path, scenario(tmp_path, rounds=[{"arguments": {"names": '["ada", "max"]'}}], clients=4,
+                                      identities=2, **options))
+
+    assert len(unnamed) == 6 and len({own[2][1] for own in unnamed}) == 1
+    assert len(named) == 4 and len({tuple(own[2]) for own in named}) == len({own[2][1] for own in named}) == 2
+
+
+def test_settings_come_from_memory_the_environment_and_caliper_yaml(tmp_path, monkeypatch):
+    monkeypatch.setenv("CALIPER_OWN_SIZE", "5")
+    (tmp_path / "caliper.yaml").write_text("caliper: { own: { color: blue } }\n")
+    written = scenario(tmp_path, initialize="""const { ConfigUtil } = require('@hyperledger/caliper-core');
+        ConfigUtil.set('caliper-own-set', [1]);
+        for (const name of ['set', 'size', 'absent', 'color']) {
+            try { say(ConfigUtil.get(`caliper-own-${name}`, 'none')); } catch (error) { say(error.message); }
+        }""")
+    assert [own[2] for own in run(tmp_path, written)[1]] == [
+        [1], 5, "none", "reading caliper-own-color from caliper.yaml needs @hyperledger/caliper-core in the workspace"]
+    packages = EXAMPLE.parents[1] / "build" / "npm" / "node_modules"
+    if packages.is_dir():
+        (tmp_path / "node_modules").symlink_to(packages)
+        assert [own[2] for own in run(tmp_path, written)[1]] == [[1], 5, "none", "blue"]
+
+
+def test_each_run_writes_into_a_workspace_of_its_own(tmp_path):
+    study = tmp_path / "study"
+    for name in ("data", "logs"):
+        (study / name).mkdir(parents=True)
+    (study / "data" / "7.txt").write_text("seven")
+    (study / "count.txt").write_text("")
+    written = scenario(study, workers=2, initialize="""const fs = require('fs');
+        fs.appendFileSync('count.txt', 'x');
+        fs.appendFileSync(__dirname + '/logs/seen.csv', fs.readFileSync(`data/${3 + 4}.txt`));""")
+    (study / "s.yaml").write_text(json.dumps({**written, "sweep": {"repetitions": 2}}))
+
+    def written_files():
+        done = command(study, "run", "s.yaml", "--out", tmp_path / "out")
+        assert done.returncode == 0, done.stderr
+        return [(own.name, own.read_text(), own.stat().st_mtime_ns)
+                for own in sorted(tmp_path.glob("out/*/run*/workspace/**/*.*"))]
+
+    first = written_files()
+    assert [own[:2] for own in first] == [("count.txt", "xx"), ("seen.csv", "sevenseven")] * 2
+    assert (study / "count.txt").read_text() == "" and not any((study / "logs").iterdir())
+    assert written_files() == first  # no run is repeated
+    assert not workers_in(study)
+
+
+def test_check_takes_a_benchmark_and_names_the_settings_that_have_no_effect(tmp_path):
+    workspace = shutil.copytree(EXAMPLE, tmp_path / "workspace")
+    (workspace / "caliper.yaml").write_text("caliper: { fabric: { timeout: { invokeorquery: 5 } } }\n")
+    done = command(workspace, "check", "--caliper-bind-sut", "fabric:2.4", "--caliper-worker-remote",
+                   "--caliper-report-path=r.html", "--caliper-benchconfig", "benchmarks/assets.yaml")
+
+    assert done.returncode == 0, done.stderr
+    assert "benchmarks/assets.yaml: no errors" in done.stdout and "peer1.org1" in done.stdout
+    for name in ("--caliper-bind-sut", "--caliper-worker-remote", "--caliper-report-path", "timeout.invokeorquery"):
+        assert name in done.stderr
+    (workspace / "workloads" / "transfer.js").unlink()
+    done = command(tmp_path, "check", workspace / "benchmarks" / "assets.yaml")
+    assert done.returncode == 2 and "assets.yaml:13: " in done.stderr and "transfer.js" in done.stderr
+
+
+@needs_node
+def test_a_workspace_calls_real_chaincode_with_one_command(examples):  # noqa: F811
+    scenario(examples, submit="await this.send(call('Record', 'meter', '230'));", clean_up="""
+        say(JSON.parse((await this.send({ ...call('Readings', 'meter'), readOnly: true })).GetResult()).length);""")
+    (examples / "bench.yaml").write_text(json.dumps({"test": {"workers": {"number": 2}, "rounds": [
+        {"label": "record", "txNumber": 6, "rateControl": rate(10), "workload": {"module": "load.js"}}]}}))
+    done = command(examples, "run", "bench.yaml", "--chaincode", "meters", "--set", "fabric.stateDatabase=CouchDB")
+
+    assert done.returncode == 0, done.stderr
+    results = examples / "results" / "bench"
+    assert il.Result(results).caliper[["Succ", "Fail"]].values.tolist() == [[6, 0]]
+    assert [line.split(": ")[1] for line in (results / "0001/run1/caliper.log").read_text().splitlines()] == ["6"] * 2
 
 
 def test_a_workspace_runs_with_one_command(tmp_path):

@@ -10,7 +10,9 @@ from pathlib import Path
 
 import pytest
 
-from iotledger import cli
+from iotledger import _core, cli
+from iotledger._commands import caliper_options
+from iotledger._serve.serve import Wishes
 from iotledger._writing import findings
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -35,11 +37,13 @@ def mistakes_in(arguments):
     name = str(getattr(options, "scenario", ""))
     if not (Path(name).is_file() or Path("scenarios", f"{name}.yaml").is_file()):
         return None
-    if name.startswith("examples/caliper/"):  # a benchmark file, which test_caliper_modules.py runs
-        return None
     settings = [setting for setting in options.settings if not re.search(NOT_HERE, setting)]
     conditions = [condition for flag, condition in zip(arguments, arguments[1:]) if flag in ("--require", "--while")]
-    return findings.check(name, settings + [f"require={condition}" for condition in conditions]).errors
+    settings += [f"require={condition}" for condition in conditions]
+    if arguments[0] == "serve":  # real programs may be the only load
+        section = Wishes(options.mqtt, options.fabric, is_test_network=options.test_network).section()
+        return findings.check(name, settings, lambda: _core.Scenario.load_with(name, section, "serve")).errors
+    return findings.check(name, settings, lambda: caliper_options.load(_core, options)).errors
 
 
 def test_commands_are_found_in_blocks_and_sentences():

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The arguments with which `run` and `find` take a Caliper workspace instead of a scenario.
+"""The arguments with which `run`, `check` and `find` take a Caliper workspace instead of a scenario.
 
 They become the keys `workload.caliper`, `workload.workspace`, `workload.network` and `fabric.chaincode`.
 """
@@ -13,7 +13,7 @@ import json
 import os
 import re
 from pathlib import Path
-from typing import Any
+from typing import Any, Iterator, Sequence
 
 from .arguments import to_path
 from .errors import BadInput, warn
@@ -22,6 +22,10 @@ SOURCE = "command line"
 LARGEST = 1 << 20  # [B] of a file that is looked into
 # Of a scenario that the arguments alone describe. The test network of fabric-samples uses TLS.
 NETWORK = {"fidelity": "message", "transport": "tls"}
+FLAGS = ("--caliper-workspace", "--caliper-networkconfig", "--caliper-benchconfig")
+IMPLIED = ("--caliper-flow-only-test", "--caliper-fabric-gateway-enabled")  # of Caliper's usual commands
+# The sections of caliper.yaml that change what real Caliper measures.
+MEASURING = ("fabric", "rateControl", "worker", "flow")
 
 
 def add(command: argparse.ArgumentParser, has_benchconfig: bool = False) -> None:
@@ -41,14 +45,30 @@ def add(command: argparse.ArgumentParser, has_benchconfig: bool = False) -> None
     if has_benchconfig:
         group.add_argument("--caliper-benchconfig", metavar="FILE", type=to_path,
                            help="benchmark file; if you also give a scenario, the scenario describes the network")
-        for flag in ("--caliper-flow-only-test", "--caliper-fabric-gateway-enabled"):  # of Caliper's usual commands
+        for flag in IMPLIED:
             group.add_argument(flag, action="store_true", help=argparse.SUPPRESS)
+    command.set_defaults(program=command.prog)
+
+
+def without_other_flags(arguments: Sequence[str]) -> list[str]:
+    """The arguments without Caliper's other flags, and warns of those. As in Caliper, a value may follow each."""
+    kept, dropped, may_be_value = [], [], False
+    for text in arguments:
+        flag = text.partition("=")[0]
+        is_other = flag.startswith("--caliper-") and not any(own.startswith(flag) for own in FLAGS + IMPLIED)
+        if is_other:
+            dropped.append(flag)
+        elif text.startswith("-") or not may_be_value:
+            kept.append(text)
+        may_be_value = is_other and flag == text
+    warn([f"{', '.join(dropped)}: no effect on the simulated Caliper"] if dropped else [])
+    return kept
 
 
 def load(core: Any, options: argparse.Namespace) -> Any | None:
     """The scenario that the arguments describe; None if they only name a scenario file.
 
-    It sets `options.is_benchmark`. @param core the module `iotledger._core`
+    It sets `options.is_benchmark` and `options.benchmark`. @param core the module `iotledger._core`
     """
     scenario, benchmark = options.scenario, getattr(options, "caliper_benchconfig", None)
     workspace, network = getattr(options, "caliper_workspace", None), getattr(options, "caliper_networkconfig", None)
@@ -61,11 +81,12 @@ def load(core: Any, options: argparse.Namespace) -> Any | None:
         scenario, benchmark = None, scenario
     elif not scenario:
         if not (benchmark := _configured(home, "benchconfig")):
-            raise BadInput("iot-ledger run: the following arguments are required: SCENARIO.yaml"
+            raise BadInput(f"{options.program}: the following arguments are required: SCENARIO.yaml"
                            + " or --caliper-benchconfig" * bool(workspace or network or options.chaincode))
-    options.is_benchmark = bool(benchmark)
+    options.is_benchmark, options.benchmark = bool(benchmark), benchmark
     if benchmark:
         workspace = workspace or _find_workspace(benchmark)
+        _warn_of_settings(workspace / "caliper.yaml")
     if network:
         network = (workspace or home) / network
     elif benchmark:
@@ -139,6 +160,19 @@ def _configured(workspace: Path, name: str) -> Path | None:
     """A file that Caliper's runtime configuration names."""
     path = _peek(workspace / "caliper.yaml", name.encode(), "caliper", name)
     return workspace / path if isinstance(path, str) else None
+
+
+def _warn_of_settings(path: Path) -> None:
+    def leaves(key: str, value: Any, depth: int = 3) -> Iterator[str]:
+        if isinstance(value, dict) and depth:
+            for name, inner in value.items():
+                yield from leaves(f"{key}.{name}", inner, depth - 1)
+        elif value is not None and f"--caliper-{key.replace('.', '-')}" not in IMPLIED:
+            yield key
+
+    if keys := [key for name in MEASURING for key in leaves(name, _peek(path, name.encode(), "caliper", name))]:
+        advice = "; set workload.timeouts" * any(".timeout." in key for key in keys)
+        warn([f"{path}: {', '.join(keys)}: no effect on the simulated Caliper{advice}"])
 
 
 def _find_workspace(benchmark: Path) -> Path:

@@ -10,6 +10,7 @@ import os
 import sys
 from typing import Any
 
+from . import caliper_options
 from .arguments import Commands, add_scenario
 from .common import simulator
 from .errors import BAD_INPUT, DONE, FAILED, one_line, warn
@@ -23,19 +24,21 @@ def add_parser(commands: Commands) -> None:
         "check", help="report all errors and warnings of a scenario, and what it would simulate",
         epilog="This command simulates nothing, but it imports the scenario's Python plug-ins. "
                "Exit code: 0 no errors, though there may be warnings; 2 errors.")
-    add_scenario(command)
+    add_scenario(command, is_optional=True)
+    caliper_options.add(command, has_benchconfig=True)
     command.set_defaults(command=execute)
 
 
 def execute(options: argparse.Namespace) -> int:
     """Executes the command. @return the exit code"""
-    simulator()
+    core = simulator()
     from .._base.text import noun
     from .._writing import findings
 
     seed = [] if options.seed is None else [f"seed={options.seed}"]
     try:
-        found = findings.check(str(options.scenario), [*options.settings, *seed])
+        found = findings.check(str(options.scenario), [*options.settings, *seed],
+                               lambda: caliper_options.load(core, options))
     except ImportError as error:
         print(f"iot-ledger: {one_line(error)}", file=sys.stderr)
         return FAILED
@@ -48,7 +51,7 @@ def execute(options: argparse.Namespace) -> int:
         rest = "" if found.is_complete else " Keys that depend on an error can be checked only after it is fixed."
         print(f"{counts}.{rest}")
         return BAD_INPUT
-    print(f"{options.scenario}: {counts}.")
+    print(f"{options.scenario or options.benchmark}: {counts}.")
     _describe(found.scenario, found.points, options.jobs or len(os.sched_getaffinity(0)))
     return DONE
 

@@ -5,7 +5,7 @@
 
 A workspace may hold anything, including results and packages. So only these files count: the modules of the rounds,
 the scripts in their folders, every file that a string in a counted script or in a round's arguments names, and the
-workspace's package.json and package-lock.json.
+workspace's package.json, package-lock.json and caliper.yaml.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ STRING = re.compile(r"""(?=['"`]([^'"`\n\0]{1,255})['"`])""")  # overlapping, so
 
 def find_files(workspace: Path, scenario_yamls: Iterable[str]) -> list[Path]:
     """The files that the rounds of these resolved scenarios use, sorted."""
-    pending = list(_named(["package.json", "package-lock.json"], [workspace]))
+    pending = list(_named(["package.json", "package-lock.json", "caliper.yaml"], [workspace]))
     for text in scenario_yamls:
         for own in _rounds(yaml.load(text, getattr(yaml, "CBaseLoader", yaml.BaseLoader))):
             for module in _named([own["module"]], [workspace]):
@@ -46,7 +46,7 @@ def find_files(workspace: Path, scenario_yamls: Iterable[str]) -> list[Path]:
 
 
 def describe_origin(workspace: Path, names: Iterable[str]) -> bytes:
-    """The contents of ORIGIN. With it, a run uses the original, which has the packages, while it equals the copy.
+    """The contents of ORIGIN. With it, a run finds the packages and all else that only the original has.
 
     @param names of the files that count, relative to the workspace
     """

@@ -12,7 +12,7 @@ from __future__ import annotations
 import re
 import traceback
 from dataclasses import dataclass, field
-from typing import Iterable, Iterator, Sequence
+from typing import Callable, Iterable, Iterator, Sequence
 
 from .. import _core
 from .._base.blame import OURS, is_blamed
@@ -39,14 +39,23 @@ class Findings:
     points: list[Point] = field(default_factory=list)
 
 
-def check(path: str, settings: Sequence[str] = ()) -> Findings:
-    """Checks a file as `run` does, and simulates nothing. @param settings KEY=VALUE, as --set has them"""
+def check(path: str, settings: Sequence[str] = (),
+          compose: Callable[[], _core.Scenario | None] = lambda: None) -> Findings:
+    """Checks a file as `run` does, and simulates nothing.
+
+    @param settings KEY=VALUE, as --set has them
+    @param compose makes the scenario, unless it is the file alone. Such a one has no draft to find further errors in
+    """
+    is_file = False
     try:
-        scenario = relocation.load(_core, path)
+        composed = compose()
+        is_file = composed is None
+        scenario = relocation.load(_core, path) if composed is None else composed
         refusals = _apply(scenario, settings)
         points = expand(scenario)
     except ValueError as error:
-        found = _check_draft(path, settings, _one_line(error))
+        first = _one_line(error)
+        found = _check_draft(path, settings, first) if is_file else Findings([first], is_complete=False)
     else:
         errors = [*refusals, *_check_in_python(scenario, points)]
         found = Findings(errors, list(scenario.warnings), True, None if errors else scenario, points)
