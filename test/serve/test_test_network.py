@@ -96,4 +96,7 @@ def test_option_opens_the_ports_of_the_test_network_with_its_files(tmp_path):
     peer = profile["peers"]["peer0.org2.example.com"]
     authority = profile["certificateAuthorities"]["ca.org2.example.com"]
     assert (peer["url"], authority["url"]) == ("grpcs://localhost:9051", "https://127.0.0.1:8054")
+    assert peer["tlsCACerts"]["pem"] in (tmp_path / "out/connect/fabric-ca/org2/tls-cert.pem").read_text()
+    root = json.loads((folder / "msp/config.yaml").read_text())["NodeOUs"]["ClientOUIdentifier"]["Certificate"]
+    assert root == "cacerts/localhost-8054-ca-org2.pem" and (folder / "msp" / root).is_file()
     assert peer["tlsCACerts"]["pem"] == (folder / "peers/peer0.org2.example.com/tls/ca.crt").read_text()

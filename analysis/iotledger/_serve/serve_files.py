@@ -28,6 +28,8 @@ def write(folder: Path, ports: Sequence[Port], credentials: Mapping[str, str]) -
         profile = _json(_connection_profile(name, ports, credentials))
         files[_profile_path(first)] = files[_profile_path(first).removesuffix("json") + "yaml"] = profile
         files |= _wallet(first, credentials)
+    for authority in _first_ports(ports, "ca").values():
+        files |= _enrollment_files(authority, credentials)
     if peers:
         files["caliper-network.json"] = _json(_caliper_network(folder.absolute(), peers, credentials))
     files["ports.json"] = _json([{key: port[key] for key in ("protocol", "address", "node", "server")}
@@ -102,6 +104,18 @@ def _authority(port: Port, credentials: Mapping[str, str]) -> dict[str, Any]:
     return {"url": _url("http", port), "caName": port["caName"],
             "tlsCACerts": {"pem": [_tls_root(port, credentials)] if port["tls"] == "true" else []},
             "httpOptions": {"verify": False}}
+
+
+def _enrollment_files(authority: Port, credentials: Mapping[str, str]) -> dict[str, str]:
+    """What scripts for the test network give fabric-ca-client, and copy into the MSP folder that it writes, by path."""
+    organization, domain = _organization_path(authority), authority["domain"]
+    root = f"cacerts/localhost-{Address.parse(authority['address']).port}-{authority['caName']}.pem"  # its name for it
+    units = {f"{role.title()}OUIdentifier": {"Certificate": root, "OrganizationalUnitIdentifier": role}
+             for role in ("client", "peer", "admin", "orderer")}
+    trusted = credentials[f"{organization}/ca/ca.{domain}-cert.pem"]
+    return {**{f"fabric-ca/{domain.partition('.')[0]}/{name}-cert.pem": trusted for name in ("ca", "tls")},
+            f"{organization}/msp/{root}": credentials[f"{organization}/users/Admin@{domain}/msp/cacerts/ca.pem"],
+            f"{organization}/msp/config.yaml": _json({"NodeOUs": {"Enable": True, **units}})}
 
 
 def _wallet(peer: Port, credentials: Mapping[str, str]) -> dict[str, str]:
