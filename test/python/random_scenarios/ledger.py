@@ -66,7 +66,8 @@ class LedgerDraw(Draw):
             base.update(self._private_data())
         last = base["workload.rounds"][-1]
         is_plain = base["fabric.chaincode"] == chaincode and last.get("operation") == "DeleteAsset"
-        if is_plain and self.workers <= MOST_PROCESSES and shutil.which("node"):
+        can_run_module = self.workers <= MOST_PROCESSES and "closed-loop" not in str(last["rateControl"])
+        if is_plain and can_run_module and shutil.which("node"):
             for key in ("operation", "txPerTurn", "readOnly"):  # a workload module takes their place
                 last.pop(key, None)
             last.update(module="workloads/transfer.js", arguments={"assets": 3})
