@@ -29,21 +29,22 @@ DescribeWorkload()
             .UpTo(MOST_WORKERS),
         Own("workload.clients", Form::COUNT, "10",
             "Number of clients. Each has its own connections, and its own identity unless "
-            "workload.identities limits their number. Default with workload.caliper: one client "
-            "per worker.").UpTo(MOST_CLIENTS),
+            "workload.identities limits their number. Default with a Caliper file or module: "
+            "one client per worker.").UpTo(MOST_CLIENTS),
         Structure("workload.gateways", Shape::TEXTS,
             "a list of peers such as [peer1.org1, peer1.org2]",
             "Gateway peers, to which the clients are assigned round-robin. Default: all peers, "
-            "alternating between the organizations; with workload.caliper, peer1 of the first "
-            "organization."),
+            "alternating between the organizations; with a Caliper file or module, peer1 of the "
+            "first organization."),
         Own("workload.identities", Form::COUNT, "100000",
             "Maximum number of client identities. If there are more clients, the identities are "
-            "assigned round-robin. Default with workload.caliper: 1.").UpTo(MOST_CLIENTS),
+            "assigned round-robin. Default with a Caliper file or module: 1.").UpTo(MOST_CLIENTS),
         Own("workload.connections", Form::CHOICE, "lasting",
             "How clients connect to their gateways. lasting: each client keeps a persistent "
             "connection, as a Go application does. caliper: each client reconnects for every "
             "round, as Caliper's workers do, and uses the fixed HTTP/2 flow-control windows of "
-            "Node.js. Default with workload.caliper: caliper.").WithChoices({"lasting", "caliper"}),
+            "Node.js. Default with a Caliper file or module: caliper.")
+            .WithChoices({"lasting", "caliper"}),
         Own("workload.sdk", Form::CHOICE, "fabric-gateway",
             "Fabric SDK that the clients use. With fabric-gateway, a peer's gateway service "
             "contacts the endorsers and orderers. With the older fabric-network, the client "
