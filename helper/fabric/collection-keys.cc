@@ -22,6 +22,7 @@
 #include <cctype>
 #include <charconv>
 #include <map>
+#include <nlohmann/json.hpp>
 #include <set>
 
 namespace ns3
@@ -382,11 +383,19 @@ ResolveCollectionsOf(ScenarioPoint& point, const ChaincodeSpec& chaincode)
     {
         return;
     }
+    std::vector<std::string> warnings;
     if (!path.empty())
     {
-        list = ReadYaml(ReadNamedFile(path, point.GetLocation(key), key),
-                        {path, 1},
-                        RepeatedKeys::LAST_HOLDS);
+        const auto text = ReadNamedFile(path, point.GetLocation(key), key);
+        list = ReadYaml(text, {path, 1}, RepeatedKeys::LAST_HOLDS);
+        if (!nlohmann::json::accept(text))
+        {
+            const ScenarioError error({path, 1},
+                                      key,
+                                      "JSON, as Fabric does",
+                                      "YAML or a stray comma");
+            warnings.emplace_back(error.what());
+        }
     }
     const std::string expected =
         R"json(a list such as [{ "name": "prices", "policy": "OR('Org1MSP.member')" }])json";
@@ -394,7 +403,6 @@ ResolveCollectionsOf(ScenarioPoint& point, const ChaincodeSpec& chaincode)
     {
         throw ScenarioError({path, 1}, key, expected, "an empty file");
     }
-    std::vector<std::string> warnings;
     CollectionReader reader(key, path.empty() ? nullptr : &warnings);
     std::vector<ScenarioValue> entries;
     for (const auto& item : ReadList(list, key, expected))
@@ -440,6 +448,45 @@ CheckCollectionsOf(ScenarioPoint& point, const std::string& field)
     }
 }
 
+/// @return the names of the collections under @p field, and of the implicit ones
+std::vector<std::string>
+ListCollections(const ScenarioPoint& point, const std::string& field)
+{
+    std::vector<std::string> names;
+    if (const auto* list = point.Find(field))
+    {
+        for (const auto& entry : list->items)
+        {
+            names.push_back(entry.Find("name")->text);
+        }
+    }
+    for (const auto& organization : point.Get<LedgerSettings>().organizations)
+    {
+        names.push_back("_implicit_org_" + organization.GetMspId());
+    }
+    return names;
+}
+
+/// Refuses an index in the scenario that no query could use.
+void
+CheckIndexedCollections(const ScenarioPoint& point, const ChaincodeSpec& chaincode)
+{
+    const auto key = chaincode.GetKey("indexes");
+    const auto* indexes = point.Find(key);
+    if (!indexes || point.GetText("fabric.stateDatabase") != "CouchDB")
+    {
+        return;
+    }
+    const auto names = ListCollections(point, chaincode.GetKey("collections"));
+    for (const auto& index : indexes->IsMap() ? std::vector{*indexes} : indexes->items)
+    {
+        if (const auto* name = index.Find("collection"); name && !IsAmong(name->text, names))
+        {
+            RefuseValue(*name, key, "a collection of the chaincode (" + ListNames(names) + ")");
+        }
+    }
+}
+
 } // namespace
 
 void
@@ -457,16 +504,9 @@ CheckCollections(ScenarioPoint& point)
     for (const auto& chaincode : ReadChaincodes(point))
     {
         CheckCollectionsOf(point, chaincode.GetKey("collections"));
+        CheckIndexedCollections(point, chaincode);
     }
-    std::vector<std::string> names;
-    for (const auto& entry : GetField(point.GetValue(), "fabric.collections").items)
-    {
-        names.push_back(entry.Find("name")->text);
-    }
-    for (const auto& organization : point.Get<LedgerSettings>().organizations)
-    {
-        names.push_back("_implicit_org_" + organization.GetMspId());
-    }
+    const auto names = ListCollections(point, "fabric.collections");
     for (const auto& name : point.GetTexts("workload.collectionNames"))
     {
         if (!IsAmong(name, names))

@@ -10,6 +10,7 @@
 #include "ns3/fabric-cost-profile.h"
 #include "ns3/fabric-network.h"
 #include "ns3/fabric-rows.h"
+#include "ns3/private-write-set.h"
 #include "ns3/scenario-point.h"
 #include "ns3/shared-network.h"
 #include "ns3/simulator.h"
@@ -98,14 +99,16 @@ CouchDbServers::Record(const std::string& peer, const CouchDb::Answered& query)
 {
     constexpr std::size_t LONGEST = 400; // [B] of a text that a client has chosen
     const std::string_view name = query.request.name;
-    const auto mark = name.find("$$p");
+    const auto separator = GetPrivateNamespace("", "");
+    const auto mark = name.find(separator);
     QueryRow row;
     row.run = m_network.run;
     row.time = Simulator::Now();
     row.peer = peer;
     row.channel = query.channel;
     row.chaincode = name.substr(0, mark);
-    row.collection = mark == std::string_view::npos ? std::string_view() : name.substr(mark + 3);
+    row.collection =
+        mark == std::string_view::npos ? std::string_view() : name.substr(mark + separator.size());
     row.function = QuoteText(query.function, LONGEST);
     row.query = QuoteText(query.request.shape, LONGEST);
     row.index = query.index;

@@ -11,6 +11,7 @@
 #include "ns3/go-json.h"
 #include "ns3/input-file.h"
 #include "ns3/name-list.h"
+#include "ns3/private-write-set.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-yaml.h"
 #include "ns3/text-pattern.h"
@@ -80,7 +81,8 @@ struct IndexReader
         {
             throw ScenarioError(location, spec.GetKey("indexes"), error.what(), got);
         }
-        auto& own = indexes[collection.empty() ? spec.name : spec.name + "$$p" + collection];
+        auto& own =
+            indexes[collection.empty() ? spec.name : GetPrivateNamespace(spec.name, collection)];
         const auto same = std::find_if(own.begin(), own.end(), [&index](const CouchIndex& other) {
             return other.design == index.design && other.name == index.name;
         });

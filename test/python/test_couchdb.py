@@ -13,6 +13,7 @@ from iotledger.reproduce import couchdb
 
 ROOT = Path(__file__).resolve().parents[2]
 BY_OWNER = '{"selector": {"Owner": "o1"}}'
+OWN = "_implicit_org_Org1MSP"
 
 
 def scenario(**fabric):
@@ -65,6 +66,53 @@ def test_the_cache_fills_by_reading_holds_no_absent_key_and_is_lost_in_a_crash(t
            devices={"caller": caller})
 
     assert reads == expected
+
+
+def seconds_of(calls, tmp_path, cores=1, **costs):
+    """Submits calls one after the other. Returns the latency of each, in whole seconds."""
+    seconds = []
+
+    async def caller(node):
+        for call in calls:
+            outcome = await (node.evaluate if call[0].startswith("Get") else node.submit)(*call, transient={"v": "1"})
+            assert outcome, outcome.error
+            seconds.append(round(outcome.latency))
+
+    il.run({**scenario(costs=profile(tmp_path, **costs)), "hosts": {"peer": {"cores": cores}}},
+           devices={"caller": caller})
+    return seconds
+
+
+def test_once_a_key_has_had_a_policy_written_keys_are_read_at_endorsement_validation_and_commit(tmp_path):
+    calls = [(("Put", "a", 1), 0), (("PutEP", "b", 1, "Org1MSP"), 0), (("Put", "new", 1), 3), (("Put", "a", 2), 1),
+             (("Put", "a", 3), 0), (("Del", "b"), 1), (("Del", "b"), 2), (("PutPrivate", OWN, "k"), 3)]
+
+    assert seconds_of([call for call, _ in calls], tmp_path, Read="1s") == [reads for _, reads in calls]
+
+
+def test_peers_that_validated_a_key_s_policy_return_the_same_bytes_as_its_endorser():
+    value, outcomes = '{"b": 1, "a": 2}', []
+
+    async def caller(node):
+        await node.submit("PutEP", "k", "{}", "Org1MSP")
+        await node.submit("GetPut", "k", "k", "{}", endorsers=["Org1MSP"])
+        await node.submit("Put", "k", value)
+        await node.sleep(1)
+        outcomes.extend([(await node.evaluate("Get", "k", endorsers=[msp])).value for msp in ("Org1MSP", "Org2MSP")])
+
+    il.run(scenario(organizations=2), devices={"caller": caller})
+
+    assert outcomes == [value, value]
+
+
+def test_a_private_read_takes_two_requests(tmp_path):
+    assert seconds_of([("GetPrivate", OWN, "absent"), ("GetPrivateHash", OWN, "absent")], tmp_path, Read="1s") == [2, 1]
+
+
+@pytest.mark.parametrize("cores, seconds", [(1, 4), (4, 2)])
+def test_a_commit_writes_its_databases_in_parallel(tmp_path, cores, seconds):
+    """A collection has one database for values and one for hashes. Each gets a lookup and then an update."""
+    assert seconds_of([("PutPrivate", OWN, "k")], tmp_path, cores, Lookup="1s", Update="1s") == [seconds]
 
 
 def test_a_query_waits_for_its_index_unless_couchdb_has_had_time_to_update_it(tmp_path):
@@ -133,7 +181,8 @@ def test_spellings(written, resolved):
 @pytest.mark.parametrize("index, expected", [
     ({"field": "a"}, "index, ddoc, name or type, not field"), ({"fields": []}, "at least one entry in fields"),
     ({"fields": [{"a": "up"}]}, "Invalid sort direction"), ({"fields": "a", "type": "text"}, "the type json"),
-    ({"fields": "a", "partial_filter_selector": {"a": {"$like": 1}}}, "Invalid operator")])
+    ({"fields": "a", "partial_filter_selector": {"a": {"$like": 1}}}, "Invalid operator"),
+    ({"fields": "a", "collection": "secret"}, f"a collection of the chaincode .*{OWN}.*secret")])
 def test_a_wrong_index_is_refused_before_the_run(index, expected):
     with pytest.raises(ValueError, match=f"fabric.indexes: expected .*{expected}"):
         il.Scenario.of({**scenario(indexes=[index]), "workload": workload("Get", "a")})

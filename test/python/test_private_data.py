@@ -162,6 +162,28 @@ def test_required_peers_must_be_known_and_others_only_delay():
         workload={"patience": "90s"})
 
 
+def test_without_gossip_an_implicit_collection_is_refused_if_another_peer_would_wait_for_it():
+    async def program(node):
+        assert await put(node, "k", collection="_implicit_org_Org1MSP")
+        refused = await put(node, "k", collection="_implicit_org_Org2MSP", endorsers=["Org1MSP", "Org2MSP"])
+        assert "private data needs fabric.gossip.enabled" in refused.error
+
+    run(program, "none", {"gossip": {"enabled": False}})
+
+
+def test_writes_to_the_transient_store_share_a_sync(tmp_path):
+    profile = tmp_path / "slow.yaml"
+    profile.write_text("{name: slow, description: a test, library: none, disk: {SyncLatency: 100ms}}")
+
+    async def program(node):
+        assert all([await sent for sent in [put(node, key) for key in range(20)]])
+
+    rows = run(program, [UNPUSHED], {"costs": str(profile), "BatchTimeout": "3s",
+                                     "BatchSize": {"MaxMessageCount": 20}}).transactions
+
+    assert 0.2 < (rows["endorsed_s"] - rows["submit_s"]).max() < 0.5  # one after the other, they would take 2 s
+
+
 def test_a_peer_that_was_down_pulls_what_it_missed_except_what_was_purged():
     async def program(node):
         await node.sleep(1)
@@ -250,6 +272,12 @@ def test_a_file_means_what_it_means_to_fabric_and_is_part_of_the_resolved_scenar
     assert "maxPeerCount: 1" in resolved and "c.json" not in resolved
     assert len(warnings) == 1 and "got 'comment' (ignored, as by Fabric)" in warnings[0]
     assert set(il.run(il.Scenario.parse(resolved)).transactions["code"]) == {"VALID"}
+
+
+def test_a_file_that_fabric_could_not_parse_gets_a_warning(tmp_path):
+    (warning,) = il.Scenario.load(write_files(tmp_path, f"[{json.dumps(UNPUSHED)},]")).warnings
+
+    assert "c.json:1: fabric.collections: expected JSON" in warning
 
 
 @pytest.mark.parametrize("change, message", [

@@ -101,6 +101,16 @@ def test_each_operator_selects_what_couchdb_documents():
     assert [(selector, "".join(keys)) for (selector, _), keys in zip(SELECTORS, answers)] == SELECTORS
 
 
+def test_a_pattern_that_takes_too_many_steps_or_too_much_stack_does_not_match():
+    documents = {"few": {"v": "aaa"}, "steps": {"v": "a" * 40 + "!"}, "stack": {"v": "ab" * 100_000}}
+
+    answers, _ = ask(documents, [("keys", {"selector": {"v": {"$regex": pattern}}})
+                                 for pattern in ("^(a+)+$", "^(a|b)*$", "^[ab]*$", "(" * 5000 + ")" * 5000)])
+
+    assert answers[:3] == [["few"], ["few"], ["few", "stack"]]
+    assert "Bad argument for operator $regex" in answers[3]
+
+
 def test_an_index_has_the_order_of_couchdb_s_collation():
     # CouchDB's manual, "Views Collation", with more strings in the order of ICU's root collation.
     ordered = [None, False, True, 1, 2, 3.5, 10, " ", "_", "-", "~", "10", "9", "a", "A", "aa", "b", "B", "ba", "bb",

@@ -6,7 +6,7 @@
 
 #include "couch-json.h"
 
-#include "ns3/go-json.h"
+#include "ns3/go-string.h"
 
 #include <algorithm>
 #include <array>
@@ -83,13 +83,13 @@ AppendCouchJson(const CouchJson& value, std::string& text)
         for (auto inner = value.begin(); inner != value.end(); ++inner)
         {
             text += inner == value.begin() ? "" : ",";
-            text += value.is_object() ? ToGoJson(inner.key()) + ":" : "";
+            text += value.is_object() ? QuoteGoString(inner.key()) + ":" : "";
             AppendCouchJson(*inner, text);
         }
         text += value.is_object() ? '}' : ']';
         return;
     }
-    text += value.is_string()         ? ToGoJson(value.get_ref<const std::string&>())
+    text += value.is_string()         ? QuoteGoString(value.get_ref<const std::string&>())
             : value.is_number_float() ? WriteGoFloat(value.get<double>())
                                       : value.dump();
 }

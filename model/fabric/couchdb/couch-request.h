@@ -39,6 +39,9 @@ struct CouchRequest
     std::string name{};                 //!< the namespace
     std::optional<std::size_t> index{}; //!< number among those of the namespace; none: no index
     std::string shape{};                //!< MangoQuery::shape; empty: CouchDB refused the query
+
+    /// Consecutive requests of one kind that have this are sent at the same time.
+    bool isConcurrent{false};
 };
 
 } // namespace iotledger

@@ -13,6 +13,8 @@
 #include "mango-database.h"
 
 #include "ns3/ordered-envelope.h"
+#include "ns3/private-write-set.h"
+#include "ns3/written-keys.h"
 
 #include <algorithm>
 #include <utility>
@@ -40,6 +42,16 @@ TakeRange(StateDatabase::Range& range, uint64_t most)
     }
     request.examined = request.documents;
     return request;
+}
+
+/// Has the requests from number @p first on sent at the same time.
+void
+MakeConcurrent(std::vector<CouchRequest>& requests, std::size_t first)
+{
+    for (; first < requests.size(); first++)
+    {
+        requests[first].isConcurrent = true;
+    }
 }
 
 } // namespace
@@ -94,22 +106,71 @@ CouchState::HandleRead(const std::string& name,
     {
         return stored;
     }
-    const auto cacheKey = NameInCache(name, key);
-    if (const auto* entry = stored ? m_cache->Find(cacheKey) : nullptr)
+    const auto* entry = stored ? m_cache->Find(NameInCache(name, key)) : nullptr;
+    if (!entry)
     {
-        if (!entry->written)
-        {
-            return stored;
-        }
+        Read(name, key);
+    }
+    else if (entry->written)
+    {
         m_cached.emplace_back(*stored).value = *entry->written;
         return &m_cached.back();
     }
-    m_requests.push_back({CouchRequest::Kind::READ, 0, stored ? stored->value.size() : 0});
-    if (stored)
+    return stored;
+}
+
+void
+CouchState::Read(const std::string& name, const std::string& key)
+{
+    const auto* stored = m_state.FindStored(name, key);
+    const auto cacheKey = NameInCache(name, key);
+    if (!stored)
     {
+        m_requests.push_back({CouchRequest::Kind::READ});
+    }
+    else if (!m_cache->Find(cacheKey))
+    {
+        m_requests.push_back({CouchRequest::Kind::READ, 0, stored->value.size()});
         m_cache->Put(cacheKey, stored->value.size());
     }
-    return stored;
+}
+
+void
+CouchState::ReadPolicies(const fabric::TxReadWriteSet& sets)
+{
+    for (const auto& entry : sets.ns_rwset())
+    {
+        if (m_withPolicies.count(entry.namespace_()) > 0)
+        {
+            for (const auto& write : ListWrittenKeys(entry))
+            {
+                Read(write.space, write.key);
+            }
+        }
+    }
+}
+
+void
+CouchState::ReadOtherHalves(const fabric::TxReadWriteSet& sets, std::set<std::string>& written)
+{
+    for (const auto& entry : sets.ns_rwset())
+    {
+        const bool hasPolicies = m_withPolicies.count(entry.namespace_()) > 0;
+        std::map<std::pair<std::string, std::string>, std::vector<WrittenKey>> byKey;
+        for (const auto& write : ListWrittenKeys(entry))
+        {
+            byKey[{write.space, write.key}].push_back(write);
+        }
+        for (const auto& [key, writes] : byKey)
+        {
+            const auto& write = writes.front();
+            if (written.insert(NameInCache(write.space, write.key)).second && writes.size() == 1 &&
+                !write.isDelete && (hasPolicies || write.policy))
+            {
+                Read(write.space, write.key);
+            }
+        }
+    }
 }
 
 std::function<void()>
@@ -189,8 +250,13 @@ CouchState::Query(const std::string& name,
 }
 
 std::vector<CouchRequest>
-CouchState::EndSimulation()
+CouchState::EndSimulation(std::string_view results)
 {
+    if (fabric::TxReadWriteSet sets;
+        !m_withPolicies.empty() && sets.ParseFromString(std::string(results)))
+    {
+        ReadPolicies(sets);
+    }
     m_isSimulating = false;
     m_cached.clear();
     return std::exchange(m_requests, {});
@@ -198,6 +264,35 @@ CouchState::EndSimulation()
 
 std::vector<CouchRequest>
 CouchState::Preload(const fabric::Block& block, const std::vector<uint8_t>& codes)
+{
+    std::vector<fabric::TxReadWriteSet> passed; // of those that have met their policies
+    for (std::size_t i = 0; i < codes.size(); i++)
+    {
+        const bool hasPassed = codes[i] == fabric::VALID || codes[i] == fabric::NOT_VALIDATED;
+        const auto results = FindResults(block.data().data(static_cast<int>(i)));
+        fabric::TxReadWriteSet sets;
+        if ((hasPassed || codes[i] == fabric::ENDORSEMENT_POLICY_FAILURE) && results &&
+            sets.ParseFromArray(results->data(), static_cast<int>(results->size())))
+        {
+            ReadPolicies(sets);
+            if (hasPassed)
+            {
+                passed.push_back(std::move(sets));
+            }
+        }
+    }
+    MakeConcurrent(m_requests, 0); // several workers validate
+    LoadVersions(passed);
+    std::set<std::string> written;
+    for (const auto& sets : passed)
+    {
+        ReadOtherHalves(sets, written);
+    }
+    return std::exchange(m_requests, {});
+}
+
+void
+CouchState::LoadVersions(const std::vector<fabric::TxReadWriteSet>& transactions)
 {
     m_preloaded.clear();
     std::map<std::string, uint64_t> missing; // keys, by namespace
@@ -209,16 +304,8 @@ CouchState::Preload(const fabric::Block& block, const std::vector<uint8_t>& code
             missing[name]++;
         }
     };
-    for (std::size_t i = 0; i < codes.size(); i++)
+    for (const auto& sets : transactions)
     {
-        const bool isJudged = codes[i] == fabric::VALID || codes[i] == fabric::NOT_VALIDATED;
-        const auto results = FindResults(block.data().data(static_cast<int>(i)));
-        fabric::TxReadWriteSet sets;
-        if (!isJudged || !results ||
-            !sets.ParseFromArray(results->data(), static_cast<int>(results->size())))
-        {
-            continue;
-        }
         for (const auto& entry : sets.ns_rwset())
         {
             fabric::KVRWSet set;
@@ -239,17 +326,18 @@ CouchState::Preload(const fabric::Block& block, const std::vector<uint8_t>& code
                 hashed.ParseFromString(collection.hashed_rwset());
                 for (const auto& read : hashed.hashed_reads())
                 {
-                    load(entry.namespace_() + "$$h" + collection.collection_name(),
+                    load(GetHashedNamespace(entry.namespace_(), collection.collection_name()),
                          read.key_hash());
                 }
             }
         }
     }
+    const auto first = m_requests.size();
     for (const auto& [name, keys] : missing)
     {
         AddInBatches({CouchRequest::Kind::LOOKUP, keys}, m_settings.batchSize);
     }
-    return std::exchange(m_requests, {});
+    MakeConcurrent(m_requests, first);
 }
 
 void
@@ -257,6 +345,10 @@ CouchState::HandleWrite(const std::string& name,
                         const std::string& key,
                         std::optional<std::string>& value)
 {
+    if (m_state.HasPolicies() && m_state.FindPolicy(name, key))
+    {
+        m_withPolicies.insert(name.substr(0, name.find(HASHED_NAMESPACE_MARK)));
+    }
     const auto cacheKey = NameInCache(name, key);
     const bool isCached = m_cache->Find(cacheKey) != nullptr;
     auto& writes = m_writes[name];
@@ -294,12 +386,15 @@ CouchState::HandleWrite(const std::string& name,
 std::vector<CouchRequest>
 CouchState::TakeWrites()
 {
-    for (const auto& [name, writes] : std::exchange(m_writes, {}))
+    for (const auto& [name, writes] : m_writes)
     {
         if (writes.unknown > 0)
         {
             AddInBatches({CouchRequest::Kind::LOOKUP, writes.unknown}, m_settings.batchSize);
         }
+    }
+    for (const auto& [name, writes] : std::exchange(m_writes, {}))
+    {
         AddInBatches({CouchRequest::Kind::UPDATE, writes.documents, writes.bytes, 0, 0, name},
                      m_settings.batchSize);
         for (std::size_t index = 0; index < GetIndexes(name).size(); index++)
@@ -307,6 +402,7 @@ CouchState::TakeWrites()
             m_lags[{name, index}] += writes.documents;
         }
     }
+    MakeConcurrent(m_requests, 0);
     m_requests.push_back({CouchRequest::Kind::SAVEPOINT});
     return std::exchange(m_requests, {});
 }

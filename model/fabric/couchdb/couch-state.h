@@ -17,7 +17,9 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
+#include <string_view>
 #include <unordered_set>
 #include <vector>
 
@@ -32,6 +34,7 @@ class MangoDatabase;
 namespace fabric
 {
 class Block;
+class TxReadWriteSet;
 } // namespace fabric
 
 /**
@@ -45,9 +48,14 @@ class Block;
  * A read fills the peer's cache if the key exists. A write only replaces what is cached, and does
  * so with the chaincode's own bytes. So peers may return the same JSON in different bytes.
  *
- * Source: Hyperledger Fabric v3.1.4, core/ledger/kvledger/txmgmt/statedb/statecouchdb.
+ * A key's endorsement policy is part of its document. Once a key of a chaincode has had one, the
+ * peer reads every key that this chaincode writes: at the simulation, at validation and at commit.
+ *
+ * Source: Hyperledger Fabric v3.1.4, core/ledger/kvledger/txmgmt/statedb/statecouchdb,
+ * privacyenabledstate/db.go (GetStateMetadata) and validation/tx_ops.go.
  * Left out: the first read of a key of `_lifecycle`, which then stays in a cache of its own; the
- * reads of key-level endorsement policies at validation; the fields `_rev` and `~version`.
+ * fields `_rev` and `~version`. The reads for policies are all sent after the validation, and do
+ * not stop at a failed policy or a read conflict.
  */
 class CouchState : public StateDatabase::Observer
 {
@@ -97,9 +105,11 @@ class CouchState : public StateDatabase::Observer
                                   int32_t pageSize,
                                   const std::string& bookmark);
 
-    std::vector<CouchRequest> EndSimulation(); //!< @return what the chaincode has asked for
+    /// @param results its encoded TxReadWriteSet @return what the chaincode has asked for
+    std::vector<CouchRequest> EndSimulation(std::string_view results);
 
-    /// @return the requests for the versions that a block's transactions read, and for their ranges
+    /// @return the requests for the versions that a block's transactions read, for their ranges,
+    /// and for the policies of the keys that they write
     /// @param codes the verdicts so far
     std::vector<CouchRequest> Preload(const fabric::Block& block,
                                       const std::vector<uint8_t>& codes);
@@ -127,6 +137,17 @@ class CouchState : public StateDatabase::Observer
         uint64_t unknown{0}; //!< documents whose revision the peer has to look up
     };
 
+    /// Requests a key unless it is cached, and caches it if it exists.
+    void Read(const std::string& name, const std::string& key);
+
+    void ReadPolicies(const fabric::TxReadWriteSet& sets); //!< of the written keys
+
+    /// Reads the keys of which a transaction writes only the value or only the policy.
+    /// @param written by earlier transactions of the block, as in the cache; it is extended
+    void ReadOtherHalves(const fabric::TxReadWriteSet& sets, std::set<std::string>& written);
+
+    void LoadVersions(const std::vector<fabric::TxReadWriteSet>& transactions);
+
     std::string NameInCache(const std::string& name, const std::string& key) const;
     MangoDatabase& GetDatabase(const std::string& name);
 
@@ -139,6 +160,7 @@ class CouchState : public StateDatabase::Observer
     std::map<std::string, std::unique_ptr<MangoDatabase>> m_databases; //!< by namespace
     std::map<std::pair<std::string, std::size_t>, uint64_t> m_lags;    //!< by index
     std::vector<CouchRequest> m_requests;
+    std::set<std::string> m_withPolicies; //!< chaincodes of which a key has ever had a policy
 
     bool m_isSimulating{false};
     std::deque<VersionedValue> m_cached; //!< that reads of this simulation point to

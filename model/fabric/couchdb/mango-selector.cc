@@ -6,8 +6,9 @@
 
 #include "mango-selector.h"
 
+#include "mango-pattern.h"
+
 #include <algorithm>
-#include <boost/xpressive/xpressive_dynamic.hpp>
 #include <stdexcept>
 
 namespace ns3
@@ -23,22 +24,6 @@ RefuseArgument(const std::string& name, const CouchJson& argument)
 {
     RefuseCouchRequest("bad_arg",
                        "Bad argument for operator " + name + ": " + WriteCouchJson(argument));
-}
-
-std::function<bool(const std::string&)>
-CompilePattern(const CouchJson& pattern)
-{
-    namespace xp = boost::xpressive;
-    try
-    {
-        // As in PCRE, ^ and $ are the ends of the text, and a dot matches no newline.
-        const auto expression = xp::sregex::compile("(?-m)(?-s)" + pattern.get<std::string>());
-        return [expression](const std::string& text) { return xp::regex_search(text, expression); };
-    }
-    catch (const xp::regex_error&)
-    {
-        RefuseArgument("$regex", pattern);
-    }
 }
 
 bool
@@ -193,7 +178,11 @@ MangoSelector::ParseCondition(const std::string& name, const CouchJson& argument
     selector.m_argument = argument;
     if (name == "$regex")
     {
-        selector.m_pattern = CompilePattern(argument);
+        selector.m_pattern = CompileMangoPattern(argument.get<std::string>());
+        if (!selector.m_pattern)
+        {
+            RefuseArgument(name, argument);
+        }
     }
     else if (name == "$beginsWith")
     {

@@ -30,9 +30,8 @@ namespace iotledger
  * field matches no condition on it but `"$exists": false`, not even under `$not`.
  *
  * Source: Apache CouchDB, src/mango/src/mango_selector.erl and mango_idx_view.erl.
- * Left out: `$text`, which needs a search server. `$regex` has the syntax of Boost.Xpressive, which
- * is Perl's without possessive quantifiers and Unicode classes. An error quotes a wrong argument in
- * JSON, and CouchDB in Erlang.
+ * Left out: `$text`, which needs a search server. An error quotes a wrong argument in JSON, and
+ * CouchDB in Erlang. mango-pattern.h has the limits of `$regex`.
  */
 class MangoSelector
 {

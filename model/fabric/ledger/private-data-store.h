@@ -94,7 +94,8 @@ class PrivateDataStore
     /// Notes that other members were asked for a write set in vain.
     void Deprioritize(const PrivateDataId& id);
 
-    /// Notes the keys of an encoded KVRWSet, for FindKey.
+    /// Notes the keys of an encoded KVRWSet, for FindKey. They are kept for the whole run, since a
+    /// read conflict also names a key that has expired or was purged.
     void NoteKeys(const std::string& set);
 
     /// @return the key with this SHA-256; null if no write set with it has reached this peer

@@ -68,8 +68,9 @@ PrivateSimulator::Get(const Name& name, const std::string& key, std::string& err
                 SpellVersionOf(hashed) + ", Private data version = " + SpellVersionOf(value);
         return std::nullopt;
     }
-    GetHashed(name, key);
-    m_collections[name].hasReadValue = true;
+    auto& recorded = m_collections[name];
+    recorded.reads[key] = hashed ? std::make_optional(hashed->version) : std::nullopt;
+    recorded.hasReadValue = true;
     return value ? std::make_optional(value->value) : std::nullopt;
 }
 

@@ -45,7 +45,7 @@ ListWrittenKeys(const fabric::NsReadWriteSet& sets)
     set.ParseFromString(sets.rwset());
     for (const auto& write : set.writes())
     {
-        keys.push_back({{}, chaincode, write.key(), std::nullopt});
+        keys.push_back({{}, chaincode, write.key(), std::nullopt, write.is_delete()});
     }
     for (const auto& write : set.metadata_writes())
     {
@@ -60,7 +60,7 @@ ListWrittenKeys(const fabric::NsReadWriteSet& sets)
         hashed.ParseFromString(collection.hashed_rwset());
         for (const auto& write : hashed.hashed_writes())
         {
-            keys.push_back({name, space, write.key_hash(), std::nullopt});
+            keys.push_back({name, space, write.key_hash(), std::nullopt, write.is_delete()});
         }
         for (const auto& write : hashed.metadata_writes())
         {

@@ -31,6 +31,7 @@ struct WrittenKey
 
     /// The new policy, which is empty to remove the old one. None: this is a write of the value.
     std::optional<std::string> policy;
+    bool isDelete{false};
 };
 
 /**

@@ -116,7 +116,18 @@ CouchDbClient::SendNext(const std::shared_ptr<Sequence>& sequence)
         sequence->done();
         return;
     }
-    const auto& request = sequence->requests[sequence->sent++];
+    const auto& requests = sequence->requests;
+    const auto first = requests.begin() + static_cast<std::ptrdiff_t>(sequence->sent);
+    const auto end = std::find_if(first + 1, requests.end(), [&first](const CouchRequest& next) {
+        return !first->isConcurrent || !next.isConcurrent || next.kind != first->kind;
+    });
+    sequence->sent += end - first;
+    std::for_each(first, end, [&](const CouchRequest& request) { SendOne(sequence, request); });
+}
+
+void
+CouchDbClient::SendOne(const std::shared_ptr<Sequence>& sequence, const CouchRequest& request)
+{
     const auto answered = [this, sequence, &request, begun = Simulator::Now()] {
         if (!request.shape.empty())
         {
@@ -125,7 +136,10 @@ CouchDbClient::SendNext(const std::shared_ptr<Sequence>& sequence)
             m_server->queried(
                 {m_channel, sequence->function, request, index, Simulator::Now() - begun});
         }
-        SendNext(sequence);
+        if (++sequence->answered == sequence->sent)
+        {
+            SendNext(sequence);
+        }
     };
     if (request.index)
     {
@@ -259,11 +273,12 @@ CouchSimulation::Enter(CouchDbClient* client)
 }
 
 void
-CouchSimulation::End()
+CouchSimulation::End(const SharedBytes& results)
 {
     for (auto& [client, requests] : m_channels)
     {
-        requests = client->m_state->EndSimulation();
+        const bool isFirst = client == m_channels.front().first;
+        requests = client->m_state->EndSimulation(isFirst ? results.ToString() : "");
     }
 }
 

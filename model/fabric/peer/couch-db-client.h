@@ -8,6 +8,7 @@
 #define COUCH_DB_CLIENT_H
 
 #include "ns3/couch-db.h"
+#include "ns3/shared-bytes.h"
 
 #include <functional>
 #include <map>
@@ -25,13 +26,11 @@ class FabricLedger;
 class PeerRuntime;
 
 /**
- * @brief Sends the requests of one channel of a running peer to its CouchDB, one after the other,
- * and waits for them. Internal.
+ * @brief Sends the requests of one channel of a running peer to its CouchDB, and waits for them.
+ * Only concurrent requests (CouchRequest::isConcurrent) overlap. Internal.
  *
  * A write leaves the indexes behind. CouchDB updates them after CouchDbCosts::indexDelay, or when a
  * query needs one; that query then waits.
- *
- * Left out: Fabric sends the batches of one commit in parallel.
  */
 class CouchDbClient
 {
@@ -68,6 +67,7 @@ class CouchDbClient
         std::string subject;  //!< what the peer goes on with, for the CauseObserver
         Done done;
         std::size_t sent{0};
+        std::size_t answered{0};
     };
 
     struct Indexer
@@ -79,6 +79,7 @@ class CouchDbClient
 
     void Start(Sequence sequence);
     void SendNext(const std::shared_ptr<Sequence>& sequence);
+    void SendOne(const std::shared_ptr<Sequence>& sequence, const CouchRequest& request);
     void Send(const CouchRequest& request, Done done);
     void ScheduleIndexes(const std::string& name);
     void UpdateIndex(const IndexId& index, Done done);
@@ -99,7 +100,9 @@ class CouchSimulation
   public:
     /// Notes the chaincode's requests on a channel from now on. @param client null with LevelDB
     void Enter(CouchDbClient* client);
-    void End(); //!< the chaincode has returned
+
+    /// The chaincode has returned. @param results its TxReadWriteSet, of the first channel
+    void End(const SharedBytes& results);
 
     bool IsEmpty() const;
 

@@ -240,7 +240,7 @@ Endorser::Simulate(const JobPtr& job)
     };
     job->couchDb.Enter(job->channel->couchDb.get());
     job->result = job->channel->kept.chaincodes.Execute(call);
-    job->couchDb.End();
+    job->couchDb.End(job->result.readWriteSet);
     if (!job->result.isFound)
     {
         Refuse(job, job->result.message, false);

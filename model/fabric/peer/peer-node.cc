@@ -55,7 +55,7 @@ PeerNode::PeerNode(std::unique_ptr<PeerRuntime> runtime,
                                  const std::string& source) {
                               m_inflows.at(channel).intake->AddFromGossip(number, block, source);
                           })),
-      m_distributor(*m_runtime, m_gossip.get()),
+      m_distributor(*m_runtime, m_gossip.get(), peers),
       m_puller(*m_runtime, m_gossip.get()),
       m_endorser(*m_runtime, m_channels, m_distributor),
       m_discovery(m_gossip ? std::make_unique<DiscoveryService>(*m_runtime, m_channels, *m_gossip)

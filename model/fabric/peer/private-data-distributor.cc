@@ -20,9 +20,12 @@ namespace ns3
 namespace iotledger
 {
 
-PrivateDataDistributor::PrivateDataDistributor(const PeerRuntime& runtime, GossipService* gossip)
+PrivateDataDistributor::PrivateDataDistributor(const PeerRuntime& runtime,
+                                               GossipService* gossip,
+                                               std::vector<FabricEndpoint> peers)
     : m_runtime(runtime),
-      m_gossip(gossip)
+      m_gossip(gossip),
+      m_peers(std::move(peers))
 {
 }
 
@@ -51,6 +54,16 @@ PrivateDataDistributor::Start(const std::shared_ptr<Distribution>& distribution)
     for (const auto& set : distribution->sets)
     {
         const auto collection = channel.collections.Find(set.chaincode, set.collection);
+        const auto isMember = [&collection](const FabricEndpoint& peer) {
+            return collection->AdmitsPeersOf(peer.mspId);
+        };
+        if (!m_gossip && collection && std::any_of(m_peers.begin(), m_peers.end(), isMember))
+        {
+            Fail(*distribution,
+                 "private data needs fabric.gossip.enabled to reach the other peers of " +
+                     set.collection);
+            return;
+        }
         auto chosen = collection ? ChoosePeers(*collection, peers) : std::vector<std::string>();
         if (collection && chosen.size() < collection->requiredPeerCount)
         {
@@ -188,8 +201,7 @@ PrivateDataDistributor::HandlePush(PeerChannel& channel,
           {{payload.namespace_(), payload.collection_name(), payload.private_rwset()}},
           payload.private_sim_height(),
           [this, reply, answer] {
-              m_runtime.RunAfterSync(m_runtime.costs.gossipMessage,
-                                     [reply, answer] { reply(answer); });
+              m_runtime.Run(m_runtime.costs.gossipMessage, [reply, answer] { reply(answer); });
           });
 }
 
@@ -198,7 +210,7 @@ PrivateDataDistributor::Store(PeerChannel& channel,
                               const std::string& txId,
                               std::vector<PrivateWriteSet> sets,
                               uint64_t height,
-                              std::function<void()> stored) const
+                              std::function<void()> stored)
 {
     const auto& costs = m_runtime.costs;
     uint64_t bytes = 0;
@@ -217,8 +229,36 @@ PrivateDataDistributor::Store(PeerChannel& channel,
         stored();
     };
     m_runtime.Run(cost, [this, bytes, keep = std::move(keep)] {
-        m_runtime.Sync(bytes + m_runtime.costs.indexEntryBytes, keep);
+        m_unsyncedBytes += bytes + m_runtime.costs.indexEntryBytes;
+        auto& next = m_unsynced.emplace_back(keep);
+        if (!m_isSyncing)
+        {
+            SyncStore();
+        }
+        else if (auto* causes = CauseObserver::Get())
+        {
+            causes->Defer("wait for the transient store", next);
+        }
     });
+}
+
+void
+PrivateDataDistributor::SyncStore()
+{
+    m_isSyncing = !m_unsynced.empty();
+    if (!m_isSyncing)
+    {
+        return;
+    }
+    const auto synced = [this, writes = std::exchange(m_unsynced, {})] {
+        SyncStore();
+        for (const auto& next : writes)
+        {
+            next();
+        }
+    };
+    m_runtime.Sync(std::exchange(m_unsyncedBytes, 0),
+                   [this, synced] { m_runtime.RunAfterSync(Time(), synced); });
 }
 
 } // namespace iotledger

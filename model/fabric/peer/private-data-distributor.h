@@ -34,7 +34,8 @@ class PeerRuntime;
  * Each write set goes to up to maxPeerCount peers that are chosen at random, at first one of each
  * organization. The endorser waits for all of their acknowledgements, for up to PushAckTimeout. It
  * fails if one of the first requiredPeerCount has not answered; no other peer takes its place.
- * Then it writes to its own transient store.
+ * Then it writes to its own transient store. Writes that arrive during a sync of that store share
+ * the next one, as goleveldb merges them (db_write.go; its limit of 128 KB is left out).
  *
  * Source: Hyperledger Fabric v3.1.4, gossip/privdata/distributor.go, gossip/comm/ack.go,
  * gossip/service/gossip_service.go (DistributePrivateData), gossip/state/state.go
@@ -45,8 +46,11 @@ class PrivateDataDistributor
   public:
     using Done = std::function<void(const std::string& error)>; //!< empty: it has succeeded
 
-    /// @param gossip null: the peer knows no others
-    PrivateDataDistributor(const PeerRuntime& runtime, GossipService* gossip);
+    /// @param gossip null: it is switched off, so a write fails if one of @p peers is a member
+    /// @param peers the others
+    PrivateDataDistributor(const PeerRuntime& runtime,
+                           GossipService* gossip,
+                           std::vector<FabricEndpoint> peers);
 
     /// @param sets of collections that exist, at least one @param done is called from the event
     /// loop
@@ -92,11 +96,17 @@ class PrivateDataDistributor
                const std::string& txId,
                std::vector<PrivateWriteSet> sets,
                uint64_t height,
-               std::function<void()> stored) const;
+               std::function<void()> stored);
+    void SyncStore();
 
     const PeerRuntime& m_runtime;
     GossipService* m_gossip;
+    std::vector<FabricEndpoint> m_peers;
     std::map<uint64_t, Push> m_pushes; //!< that wait for their acknowledgements, by nonce
+
+    bool m_isSyncing{false};
+    std::vector<std::function<void()>> m_unsynced; //!< what follows each write of the next sync
+    uint64_t m_unsyncedBytes{0};                   //!< [B]
 };
 
 } // namespace iotledger
