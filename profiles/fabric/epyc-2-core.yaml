@@ -49,6 +49,7 @@ peer:
   CommitByte: 12ns
   WriteStateTransaction: 14us
   WriteHistoryTransaction: 37us
+  PrivateWriteSet: 50us # fitted to Fabric 3.1.4: a peer's CPU time for private and public writes (doc/private-data.rst)
   BlockByte: 6ns
   ReceiveBlock: 877us
   GossipMessage: 194us

@@ -45,6 +45,16 @@ def test_the_measured_runs_are_met(tmp_path):
         assert abs(row.error_percent) <= (50 if row.source.startswith("1000 keys") else 30), row
 
 
+def test_a_long_range_has_the_measured_time_if_the_chaincode_only_counts_its_results(tmp_path):
+    shipped = (ROOT / "profiles/fabric/epyc-2-core.yaml").read_text(encoding="utf-8")
+    (tmp_path / "counting.yaml").write_text(shipped.replace("RangeResult: 54us", "RangeResult: 0us"), encoding="utf-8")
+    own = couchdb.make_scenario("1000 keys", "LevelDB").set("fabric.costs", str(tmp_path / "counting.yaml"))
+
+    latencies = il.run(own).transactions.groupby("round")["latency_s"].mean()
+
+    assert latencies["range of 1000"] == pytest.approx(0.00876, rel=0.25)
+
+
 @pytest.mark.parametrize("size, expected", [(64, [1, 0, 1, 1, 0, 1, 0]), (0, [1] * 7)])
 def test_the_cache_fills_by_reading_holds_no_absent_key_and_is_lost_in_a_crash(tmp_path, size, expected):
     reads = []

@@ -69,8 +69,7 @@ def test_timers_are_as_measured():
 def test_cpu_time_and_bytes_relative_to_public_writes_are_as_measured():
     throughput, cpu, sent = (row for row in private_data.compare_costs("alternating") if row.is_judged)
 
-    assert cpu.holds and sent.holds
-    assert 0.5 < float(throughput.simulated) < 0.85  # the means of the two kinds of real runs are 0.55 and 0.74
+    assert throughput.holds and cpu.holds and sent.holds
 
 
 def test_blocks_have_the_hashes_of_a_real_peer_and_no_private_value(tmp_path):
