@@ -7,12 +7,12 @@
 #include "chaincode-part.h"
 
 #include "ns3/chaincode-builder.h"
+#include "ns3/chaincode-checks.h"
 #include "ns3/chaincode-process.h"
 #include "ns3/chaincode-source.h"
 #include "ns3/chaincode-spec.h"
 #include "ns3/crashable.h"
 #include "ns3/fabric-release.h"
-#include "ns3/loopback-socket.h"
 #include "ns3/run-interruption.h"
 #include "ns3/scenario-point.h"
 #include "ns3/simulation.h"
@@ -33,59 +33,7 @@ namespace iotledger
 namespace
 {
 
-constexpr const char* PROCESS_KEY = "fabric.chaincodeProcess";
 constexpr const char* TIMEOUT_KEY = "fabric.chaincodeTimeout";
-
-/// Of a run. Each takes some 80 MB if it runs on Node.js.
-constexpr std::size_t MOST_CHAINCODE_PROCESSES = 100;
-
-/// @return the name of what has a process to itself: the peer, its organization, or all peers
-std::string
-NameProcessOwner(const ScenarioPoint& scenario,
-                 const ChaincodeSource& source,
-                 const OrganizationSpec& organization,
-                 uint32_t peer)
-{
-    const auto sharing = scenario.FindText(PROCESS_KEY);
-    if (sharing == "shared" || source.kind == ChaincodeSource::Kind::ADDRESS)
-    {
-        return "all";
-    }
-    return sharing == "per-organization" ? organization.name : organization.GetNodeName(peer);
-}
-
-bool
-IsJar(const std::string& path)
-{
-    return std::filesystem::path(path).extension() == ".jar";
-}
-
-/// @throws std::invalid_argument that says what is wrong with it
-void
-CheckProgram(const ChaincodeSource& source)
-{
-    std::error_code ignored;
-    if (source.kind == ChaincodeSource::Kind::FOLDER)
-    {
-        static_cast<void>(ChaincodeFolder(source.text));
-    }
-    else if (source.kind == ChaincodeSource::Kind::ADDRESS)
-    {
-        if (!LoopbackSocket::IsAddress(source.text))
-        {
-            throw std::invalid_argument("the host must be localhost, 127.N.N.N or [::1], and the "
-                                        "port from 1 to 65535");
-        }
-    }
-    else if (!std::filesystem::is_regular_file(source.text, ignored))
-    {
-        throw std::invalid_argument("there is no such file or folder");
-    }
-    else if (access(source.text.c_str(), IsJar(source.text) ? R_OK : R_OK | X_OK) != 0)
-    {
-        throw std::invalid_argument("the file is not executable; name the folder of a source file");
-    }
-}
 
 /// A peer's crash kills its chaincode, whose global variables start afresh at the next call.
 struct CrashingChaincode : Crashable
@@ -262,7 +210,7 @@ class ChaincodePart : public SimulationPart
             {
                 command.arguments = {source.text};
                 command.folder = std::filesystem::path(source.text).parent_path();
-                if (IsJar(source.text))
+                if (source.IsJar())
                 {
                     command.arguments.insert(command.arguments.begin(), {"java", "-jar"});
                 }
@@ -359,62 +307,6 @@ AddChaincodePart(Simulation& simulation, FabricNetwork::Settings& settings)
         }))
     {
         simulation.Add<ChaincodePart>(settings);
-    }
-}
-
-void
-CheckChaincodePrograms(const ScenarioPoint& scenario)
-{
-    std::set<std::pair<std::string, std::string>> processes; // chaincode and owner
-    for (const auto& spec : ReadChaincodes(scenario))
-    {
-        const ChaincodeSource source(spec.source);
-        if (!source.IsProgram())
-        {
-            continue;
-        }
-        const auto key = spec.GetKey("chaincode");
-        try
-        {
-            CheckProgram(source);
-        }
-        catch (const std::invalid_argument& error)
-        {
-            const auto* written = scenario.FindWritten(key);
-            throw ScenarioError(scenario.GetLocation(key),
-                                key,
-                                "a chaincode's folder, an executable, or an address on loopback",
-                                written ? written->text : source.text,
-                                error.what());
-        }
-        for (const auto& [name, location, value] : spec.parameters.entries)
-        {
-            if (!value.IsScalar() || name.find('=') != std::string::npos ||
-                source.kind == ChaincodeSource::Kind::ADDRESS)
-            {
-                throw ScenarioError(location,
-                                    spec.GetKey("chaincodeParameters"),
-                                    "environment variables with a single value each, for a "
-                                    "chaincode that the run starts",
-                                    name);
-            }
-        }
-        for (const auto& organization : scenario.Get<LedgerSettings>().organizations)
-        {
-            for (uint32_t peer = 1; peer <= organization.peers; ++peer)
-            {
-                processes.emplace(spec.name,
-                                  NameProcessOwner(scenario, source, organization, peer));
-            }
-        }
-        if (processes.size() > MOST_CHAINCODE_PROCESSES)
-        {
-            throw ScenarioError(scenario.GetLocation(key),
-                                key,
-                                "at most 100 chaincode processes",
-                                std::to_string(processes.size()),
-                                "peers can share them: set fabric.chaincodeProcess");
-        }
     }
 }
 

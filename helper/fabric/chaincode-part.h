@@ -14,7 +14,6 @@ namespace ns3
 namespace iotledger
 {
 
-class ScenarioPoint;
 class Simulation;
 
 /**
@@ -24,10 +23,6 @@ class Simulation;
  * does nothing if there are no such chaincodes. Internal.
  */
 void AddChaincodePart(Simulation& simulation, FabricNetwork::Settings& settings);
-
-/// Checks what can be known of such chaincodes without running them. Internal.
-/// @throws ScenarioError
-void CheckChaincodePrograms(const ScenarioPoint& scenario);
 
 } // namespace iotledger
 } // namespace ns3

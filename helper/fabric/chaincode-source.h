@@ -63,6 +63,11 @@ struct ChaincodeSource
         return kind != Kind::BUILT_IN && kind != Kind::PLUG_IN;
     }
 
+    bool IsJar() const //!< @return whether it is an executable that Java runs
+    {
+        return kind == Kind::EXECUTABLE && std::filesystem::path(text).extension() == ".jar";
+    }
+
     /// @return the absolute path of a file or folder in the chaincode's folder; empty if it is not
     /// there, or the chaincode has no folder
     std::string Find(const std::string& relative) const

@@ -7,7 +7,7 @@
 #include "fabric-section.h"
 
 #include "ns3/caliper-network.h"
-#include "ns3/chaincode-part.h"
+#include "ns3/chaincode-checks.h"
 #include "ns3/collection-keys.h"
 #include "ns3/configtx-keys.h"
 #include "ns3/couch-indexes.h"
@@ -306,7 +306,7 @@ class FabricSection : public Section
     {
         TakeFaults(point, point.GetSettings<LedgerSettings>()); // they have their nodes now
         CheckLedger(point);
-        CheckChaincodePrograms(point);
+        CheckChaincodePrograms(point, point.Get<LedgerSettings>().organizations);
         CheckCollections(point);
     }
 

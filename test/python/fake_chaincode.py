@@ -71,6 +71,8 @@ class Peer:
         self.received += body if head[3] == DATA else b""
         if head[3:5] == bytes([SETTINGS, 0]):
             self.frame(SETTINGS, 1, 0, b"")
+        elif head[3:5] == bytes([PING, 0]):
+            self.frame(PING, 1, 0, body)
         return head[3]
 
     def send_bytes(self, message):

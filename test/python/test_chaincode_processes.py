@@ -107,12 +107,15 @@ def test_errors_are_worded_as_in_the_handler_of_a_peer():
     assert error.endswith("error in simulation: transaction returned with failure: no way")
 
 
-def test_a_request_after_the_end_of_its_call_is_refused_and_warned_of():
-    result = il.run(load("late"))
+@pytest.mark.parametrize("calls, sharing", [(1, "per-peer"), (2, "per-peer"), (1, "shared")])
+def test_a_request_after_the_end_of_its_call_is_refused_and_warned_of(calls, sharing):
+    scenario = load("late", chaincodeProcess=sharing)
+    scenario["workload"]["rounds"][0]["txNumber"] = calls
+    result = il.run(scenario)
 
     assert set(result.transactions["code"]) == {"VALID"}
     assert any("PUT_STATE after its function had returned" in line for line in result.manifest["warnings"])
-    assert "no ledger context" in (result.folder / "logs" / "fake-chaincode.peer1.org1.log").read_text()
+    assert "no ledger context" in min((result.folder / "logs").glob("*.log")).read_text()
 
 
 @pytest.mark.parametrize("sharing, processes, msps", [("per-peer", 4, 2), ("per-organization", 2, 2), ("shared", 1, 1)])
@@ -242,6 +245,68 @@ def test_packages_are_installed_once_outside_the_folder_and_typescript_is_built_
     assert sorted(path.name for path in folder.iterdir()) == ["a.ts", "package.json", "start.sh"]
     installed, = (tmp_path / "cache" / "chaincode").glob("npm-*/package.json")
     assert list(json.loads(installed.read_text())["overrides"].values()) == ["0.4.0"]
+
+
+@pytest.mark.parametrize("wanted, locked, fits", [
+    ("2.5.8", None, True), ("2.5.4", None, False), ("^2.2.0", None, True), ("^2.6.0", None, False),
+    ("^1.4.0", None, False), ("~2.5.1", None, True), ("~2.2.0", None, False), ("2.x", None, True), ("2.4", None, False),
+    (">=2", None, True), ("^2.2.0", "2.5.8", True), ("^2.2.0", "2.2.3", False)])
+def test_installed_packages_are_used_only_if_their_versions_fit(tmp_path, monkeypatch, wanted, locked, fits):
+    calls = tool(tmp_path, monkeypatch, "npm", "mkdir node_modules")
+    package(tmp_path / "node_modules" / "a", version="2.5.8")
+    folder = package(tmp_path / "cc", dependencies={"a": wanted})
+    if locked:
+        (folder / "package-lock.json").write_text(json.dumps({"packages": {"node_modules/a": {"version": locked}}}))
+    answers(ledger(folder, organizations=1), "who")
+
+    assert calls.exists() != fits
+
+
+def test_prestart_runs_once_for_all_peers_and_runs(tmp_path, monkeypatch):
+    calls = tool(tmp_path, monkeypatch, "npm", "printf x >> made")
+    folder = package(tmp_path / "cc", scripts={"start": "./start.sh", "prestart": "printf x >> made"})
+
+    assert [answers(ledger(folder), "!file made") for _ in range(2)] == [["x"], ["x"]]
+    assert calls.read_text() == "run prestart\n"
+
+
+def test_the_build_and_the_copy_have_the_same_sources_and_no_results(tmp_path):
+    folder = package(tmp_path / "cc")
+    sources = ["lib/a.js", "lib/scenario.yaml", "web/manifest.json", "vendor/a.js"]
+    others = ["results/a", ".git/a", "lib/node_modules/a", "done/scenario.yaml", "done/manifest.json",
+              "begun/scenario.yaml", "begun/0001-a/scenario.yaml", "found/0002/scenario.yaml", "one/manifest.json",
+              "one/inputs/a"]
+    for name in sources + others:
+        script(folder / name, "")
+    result = il.run(load("any", chaincode=folder))
+
+    copy, = result.folder.glob("inputs/*/cc")
+    built, = tmp_path.glob("cache/chaincode/node-*/package.json")
+    for top in (copy, built.parent):
+        assert {str(own.relative_to(top)) for own in top.rglob("[!.]*") if own.is_file()} == {
+            "package.json", "start.sh", *sources}
+
+
+def test_runs_warn_when_an_edit_makes_them_use_the_copy(tmp_path):
+    folder = package(tmp_path / "cc")
+    script(folder / "start.sh", f'echo edited > "{folder}/notes.txt"; exec "{FAKE}" "$@"')
+    out = tmp_path / "out"
+    il.sweep({**load("any", chaincode=folder), "sweep": {"repetitions": 2}}, out=out, jobs=1)
+    warned = [any("cc has changed" in line for line in json.loads(path.read_text())["warnings"])
+              for path in out.glob("0001/run*/manifest.json")]
+
+    assert sorted(warned) == [False, True]
+    with pytest.warns(UserWarning, match="cc has changed"):
+        il.Scenario.load(out / "scenario.yaml")
+
+
+def test_find_warns_of_an_edit_between_its_trials(tmp_path):
+    folder = package(tmp_path / "cc")
+    script(folder / "start.sh", f'echo edited > "{folder}/notes.txt"; exec "{FAKE}" "$@"')
+
+    with pytest.warns(UserWarning, match="cc has changed during the search"):
+        il.find(load("any", chaincode=folder, organizations=1), "tps", "p95 latency < 10s", tries=2, as_written=True,
+                jobs=1, out=tmp_path / "out")
 
 
 def test_a_build_that_fails_shows_its_output_and_is_tried_again(tmp_path, monkeypatch):

@@ -115,23 +115,43 @@ def test_the_contract_sees_its_history_its_proposal_its_client_and_its_peer(exam
 
 
 @needs_node
-def test_a_range_that_is_left_early_is_read_to_the_end_of_its_first_page_only(examples):
-    """A peer reads 101 results for its first answer (query_response_generator.go), so only these can conflict."""
+def test_a_range_that_is_left_early_is_read_to_the_end_of_its_latest_page_only(examples):
+    """A peer sends 100 results and reads one more (query_response_generator.go), so only these can conflict."""
+    last_read = {1: 100, 100: 100, 101: 200, 200: 200}  # by the results that the contract takes
     ends = []
 
     async def device(node):
-        await node.submit("Fill", 0, 150)
-        for changed in ("k000100", "k000101"):
-            await node.sleep(1)
-            write = node.submit("Put", changed, "new")
-            await node.sleep(0.2)
-            ends.append((await node.submit("FirstPut", "k", "l", "first")).code)
-            await write
+        await node.submit("Fill", 0, 250)
+        for taken, last in last_read.items():
+            for changed in (last, last + 1):
+                await node.sleep(1)
+                write = node.submit("Put", f"k{changed:06}", "new")
+                await node.sleep(0.2)
+                ends.append((await node.submit("FirstPut", "k", "l", taken, "first")).code)
+                await write
 
     il.run({"network": {"fidelity": "message"},
             "fabric": {"chaincode": str(examples / "key-value"), "organizations": 1}}, devices={"device": device})
 
-    assert ends == ["PHANTOM_READ_CONFLICT", "VALID"]
+    assert ends == ["PHANTOM_READ_CONFLICT", "VALID"] * len(last_read)
+
+
+@needs_node
+def test_writes_that_are_not_awaited_do_not_reach_the_next_endorser_of_a_shared_process(examples):
+    calls = [*(("!Forget", f"a{number}", "b", "c", "d") for number in range(10)), ("Get", "a9"), ("Range", "b", "e")]
+    ends, result = run(examples / "key-value", calls, chaincodeProcess="shared")
+
+    assert all(ends) and [own.value for own in ends[-2:]] == ["written", "0 0"]
+    assert any("is an await missing?" in line for line in result.manifest["warnings"])
+
+
+@needs_node
+def test_only_couchdb_refuses_the_empty_key_that_the_shim_for_node_lets_pass(examples):
+    """ValidateKeyValue of stateleveldb.go and of statecouchdb.go."""
+    level, couch = (run(examples / "key-value", [("!Put", "", "1"), ("Get", "")], organizations=1, stateDatabase=own)[0]
+                    for own in ("goleveldb", "CouchDB"))
+
+    assert level[1].value == "1" and "Empty string is not supported as a key by couchdb" in couch[0].error
 
 
 @needs_node

@@ -80,6 +80,16 @@ def workload(operations, *names, number=2, **more):
     return {"clients": 2, "operations": operations, "rounds": rounds, **more}
 
 
+def test_the_pages_of_a_prefix_that_ends_within_an_attribute_begin_at_it():
+    async def caller(node):
+        await node.submit("fill")
+        items, bookmark = await ask(node, "page", 1, "", "\0part\0" + "3")
+        assert [key for key, _ in items] == ["\0part\0" + "3\0"]
+        assert (await ask(node, "page", 1, bookmark, "\0part\0" + "3"))[0] == []
+
+    assert len(run(caller).transactions) == 3
+
+
 def test_pages_cover_a_range_once_and_exclude_writes():
     async def caller(node):
         await node.submit("fill")

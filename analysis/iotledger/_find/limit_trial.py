@@ -75,6 +75,7 @@ class Runner:
         self._made: dict[tuple[float, str], Trial] = {}
         self._measured: list[limit_cost.Measured] = []  # of the first trial of each value
         self._valid: set[Clause] = set()  # whose quantities a trial has had
+        self._digests: dict[str, str] = {}  # of the files that the latest trials have named
 
     def expect(self, variant: Variant) -> limit_cost.Cost:
         """What a run will cost."""
@@ -109,6 +110,7 @@ class Runner:
             scenario = own.scenario.copy().set("sweep", None)
             name = file_name(f"{self.key.write(own.value)}{own.label and f'-{own.label}'}")
             plans.append(sweeps.make_plan(scenario.core, self.out / "tries" / name, objects=scenario.objects))
+            self._check_inputs(plans[-1], values)
         with contextlib.ExitStack() as locks:
             for plan in plans:
                 locks.enter_context(sweeps.locked(plan.out))
@@ -119,6 +121,14 @@ class Runner:
             sweeps.make_runs(sweeps.Plan(self.out, [], 1, costs), waiting, self.jobs,
                              progress=limit_cost.TrialProgress(display, values, length) if display else None)
         return plans
+
+    def _check_inputs(self, plan: sweeps.Plan, values: str) -> None:
+        """Warns if a file that the scenario names, such as a chaincode, has been edited since an earlier trial."""
+        for own in (file for text in plan.resolved.values() for file in plan.inputs.of(text).values()):
+            if self._digests.get(own.resolved, own.digest) != own.digest:
+                warnings.warn(f"{own.source} has changed during the search, before the trial of {values}; run find "
+                              "again to repeat the earlier trials", stacklevel=2)
+            self._digests[own.resolved] = own.digest
 
     def _judge(self, variant: Variant, plan: sweeps.Plan) -> Trial:
         folder, demand = Path(plan.tasks[0].folder), conditions.demand(self.clauses)

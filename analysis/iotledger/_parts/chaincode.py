@@ -183,6 +183,8 @@ class _Keys:
             raise ValueError("expected either a prefix, or a start and an end")
         parts = prefix.split(SEPARATOR)
         if not parts[0] and len(parts) >= 3:
+            if size and parts[-1]:  # the range is that of the whole attributes, but a bookmark is where a page begins
+                bookmark = bookmark or prefix
             return self._stub.composite_range(self._collection, parts[1], parts[2:-1], size, bookmark)
         return self._stub.range(self._collection, prefix or start, prefix + LAST if prefix else end, size, bookmark)
 

@@ -51,14 +51,15 @@ def load(path: str, originals: Mapping[str, str]) -> Any:
     return _core.Scenario.parse(text, path)
 
 
-def _find_programs(text: str, task: Mapping[str, Any]) -> dict[str, str]:
+def _find_programs(text: str, task: Mapping[str, Any], warn: Callable[[str], None]) -> dict[str, str]:
     """The originals of a stored scenario's real chaincodes, as `load` takes them."""
     if not task.get("origins"):
         return {}
     from .._store import inputs, mentions
 
     folder, origins = Path(task["scenario"]).absolute().parents[1], dict(task["origins"])
-    return {own.value: path for own in mentions.find(text) if (path := inputs.original_program(own, folder, origins))}
+    return {own.value: path for own in mentions.find(text)
+            if (path := inputs.original_program(own, folder, origins, warn))}
 
 
 def find(reference: str) -> RunPoint:
@@ -77,7 +78,13 @@ def execute(task: Mapping[str, Any]) -> None:
         most = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
         resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
     text = Path(task["scenario"]).read_text(encoding="utf-8")
-    if programs := _find_programs(text, task):
+    warnings = list(task["warnings"])
+
+    def warn(line: str) -> None:
+        warnings.append(line)
+        print(line, file=sys.stderr)  # a run that fails has no manifest
+
+    if programs := _find_programs(text, task, warn):
         run = partial(run, originals=programs)
     cores = task.get("cores", 0)
     if manifest.run_digest(text, task["run"], parcel["digest"] if parcel else "", cores > 0) != task["digest"]:
@@ -86,7 +93,7 @@ def execute(task: Mapping[str, Any]) -> None:
     if statistics is None:
         return  # the first rank writes the manifest
     facts = manifest.of_run(text, task["run"], statistics, began, task["digest"], task["traces"],
-                            task["warnings"], task["written"], dict(task.get("origins", ())),
+                            warnings, task["written"], dict(task.get("origins", ())),
                             Path(task["scenario"]).parent)
     manifest.write(task["out"], facts, manifest.files_in(task["out"]))
 

@@ -27,8 +27,9 @@ import os
 import re
 import shutil
 import uuid
+import warnings
 from pathlib import Path, PurePath
-from typing import Iterable, Iterator, Mapping, NamedTuple
+from typing import Callable, Iterable, Iterator, Mapping, NamedTuple
 
 from . import manifest, mentions, modules, programs, workspaces
 from .mentions import CODE, MARK, PROFILE, PROGRAM, TEMPLATE, Mention, Place
@@ -89,18 +90,27 @@ def digest_of(kind: str, path: Path) -> str:
     return "".join(digests.values())
 
 
-def original_program(mention: Mention, folder: Path, origins: Mapping[str, str]) -> str | None:
+def original_program(mention: Mention, folder: Path, origins: Mapping[str, str],
+                     warn: Callable[[str], None] = warnings.warn) -> str | None:
     """The path of a real chaincode in place of its copy, while the two are the same.
 
     Only the original has its node_modules, its vendor folder, and the files beside an executable.
 
     @param folder of the result @param origins as `Inputs.origins` has them
+    @param warn is told if the original has been edited
     """
     stored = path_in(mention)
     if mention.kind != PROGRAM or stored not in origins:
         return None
     original = Path(os.path.normpath(folder.absolute() / origins[stored]))
-    return str(original) if digest_of(PROGRAM, original)[:12] == PurePath(stored).parts[1] else None
+    digest = digest_of(PROGRAM, original)
+    if digest[:12] == PurePath(stored).parts[1]:
+        return str(original)
+    if digest:
+        warn(f"{original} has changed since this result was begun, so its copy in {FOLDER}/ runs instead. The copy has "
+             "no hidden files, node_modules, vendor folder or files beside it; to use the original, run your own "
+             "scenario again")
+    return None
 
 
 class Inputs:

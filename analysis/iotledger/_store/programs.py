@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import os
+import re
 from pathlib import Path
 
 
@@ -26,8 +27,16 @@ def files_of(path: Path) -> dict[str, Path]:
 
 
 def _has_sources(folder: Path, top: Path) -> bool:
-    is_result = (folder == top / "results" or (folder / "scenario.yaml").exists()
-                 or (folder / "inputs" / ".copies.json").exists()
-                 or (folder / "manifest.json").exists() and (folder / "inputs").exists())
     is_installed = folder.name == "node_modules" or folder == top / "vendor" and (top / "go.mod").exists()
-    return not (is_result or is_installed or folder.name.startswith("."))
+    return not (is_installed or folder.name.startswith(".") or folder == top / "results" or _is_result(folder))
+
+
+def _is_result(folder: Path) -> bool:
+    has_scenario = (folder / "scenario.yaml").exists()
+    return (_is_point(folder) or (folder / "inputs" / ".copies.json").exists()
+            or (folder / "manifest.json").exists() and (has_scenario or (folder / "inputs").exists())
+            or has_scenario and any(map(_is_point, folder.iterdir())))
+
+
+def _is_point(folder: Path) -> bool:
+    return re.match("[0-9]{4}", folder.name) is not None and (folder / "scenario.yaml").exists()

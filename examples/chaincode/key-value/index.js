@@ -146,12 +146,20 @@ class KeyValue extends Contract {
             : ctx.stub.getStateValidationParameter(key)));
     }
 
-    // Stores the first key of a range, and reads no further.
-    async FirstPut(ctx, start, end, key) {
+    // Takes the first results of a range, stores the last key of these, and reads no further.
+    async FirstPut(ctx, start, end, number, key) {
         const iterator = await ctx.stub.getStateByRange(start, end);
-        const first = await iterator.next();
+        let last;
+        for (let i = 0; i < Number(number); i++) {
+            last = await iterator.next();
+        }
         await iterator.close();
-        await this.Put(ctx, key, first.value.key);
+        await this.Put(ctx, key, last.value.key);
+    }
+
+    // A common mistake: it does not await its writes, so all but the first reach the peer after its response.
+    async Forget(ctx) {
+        ctx.stub.getFunctionAndParameters().params.forEach((key) => this.Put(ctx, key, 'written').catch(() => {}));
     }
 
     async History(ctx, key) {

@@ -59,11 +59,17 @@ class PagedIterator : public ChaincodeIterator<T>
     /// @param source returns the peer's next result, or none after the last one
     /// @param fetched is called with each page that goes to the chaincode
     /// @param closed is called when the chaincode closes the iterator
+    /// @param prefetches false: a page is fetched only when its first result is taken
     /// @param limit of all results, if they go in one message; 0: they go a page at a time
-    PagedIterator(Source source, Fetched fetched, std::function<void()> closed, uint32_t limit = 0)
+    PagedIterator(Source source,
+                  Fetched fetched,
+                  std::function<void()> closed,
+                  bool prefetches,
+                  uint32_t limit = 0)
         : m_source(std::move(source)),
           m_fetched(std::move(fetched)),
           m_closed(std::move(closed)),
+          m_prefetches(prefetches),
           m_limit(limit > 0 ? limit : ChaincodeContainer::QUERY_LIMIT),
           m_pageSize(limit > 0 ? limit : ChaincodeContainer::PAGE_SIZE)
     {
@@ -72,7 +78,7 @@ class PagedIterator : public ChaincodeIterator<T>
 
     bool HasNext() const override
     {
-        return m_position < m_page.size();
+        return m_position < m_page.size() || m_hasMore;
     }
 
     T Next() override
@@ -81,8 +87,12 @@ class PagedIterator : public ChaincodeIterator<T>
         {
             throw ChaincodeError("no such key");
         }
+        if (m_position == m_page.size())
+        {
+            Fetch();
+        }
         auto result = std::move(m_page[m_position++]);
-        if (m_position == m_page.size() && m_hasMore)
+        if (m_prefetches && m_position == m_page.size() && m_hasMore)
         {
             Fetch();
         }
@@ -127,6 +137,7 @@ class PagedIterator : public ChaincodeIterator<T>
     Source m_source;
     Fetched m_fetched;
     std::function<void()> m_closed;
+    bool m_prefetches;
     uint32_t m_limit;
     uint32_t m_pageSize;
     std::vector<T> m_page;    //!< the chaincode has them
@@ -197,6 +208,12 @@ ChaincodeCall::Run(bool isInit, std::string& failure)
     return response;
 }
 
+void
+ChaincodeCall::LeaveOutShim()
+{
+    m_playsShim = false;
+}
+
 SharedBytes
 ChaincodeCall::GetEvent() const
 {
@@ -233,7 +250,7 @@ ChaincodeCall::GetState(const std::string& key)
 void
 ChaincodeCall::PutState(const std::string& key, std::string value)
 {
-    if (key.empty())
+    if (key.empty() && m_playsShim)
     {
         throw ChaincodeError("key must not be an empty string");
     }
@@ -291,7 +308,7 @@ ChaincodeCall::PutPrivateData(const std::string& collection,
                               const std::string& key,
                               std::string value)
 {
-    if (key.empty() && !collection.empty())
+    if (key.empty() && !collection.empty() && m_playsShim)
     {
         throw ChaincodeError("key must not be an empty string");
     }
@@ -471,9 +488,11 @@ ChaincodeCall::GetHistoryForKey(const std::string& key)
             counts.bytesIn += result.txId.size() + result.value.size();
         }
     };
-    return std::make_unique<PagedIterator<KeyModification>>(std::move(source), fetched, [&counts] {
-        counts.closes++;
-    });
+    return std::make_unique<PagedIterator<KeyModification>>(
+        std::move(source),
+        fetched,
+        [&counts] { counts.closes++; },
+        m_playsShim);
 }
 
 const SharedBytes&
@@ -858,6 +877,7 @@ ChaincodeCall::SendResults(const StateQuery& query, std::function<std::optional<
         std::move(source),
         fetched,
         [&counts] { counts.closes++; },
+        m_playsShim,
         query.IsPaginated() ? limit : 0);
     const auto count = query.IsPaginated() ? static_cast<int32_t>(results->GetTotal()) : 0;
     return {std::move(results), count, {}};

@@ -59,6 +59,10 @@ class ChaincodeCall : public ChaincodeStub
      */
     ChaincodeResponse Run(bool isInit, std::string& failure);
 
+    /// For a chaincode with a shim of its own: from now on, this plays only the peer. It reads the
+    /// next page of a query when its first result is taken, and lets an empty key pass.
+    void LeaveOutShim();
+
     SharedBytes GetEvent() const; //!< encoded ChaincodeEvent; empty: none was set
 
     const std::vector<std::string>& GetArgs() const override;
@@ -154,6 +158,7 @@ class ChaincodeCall : public ChaincodeStub
     std::string m_eventName;
     std::string m_eventPayload;
     std::optional<std::set<std::string>> m_batch; //!< keys whose writes wait; none: writes are sent
+    bool m_playsShim{true};
 };
 
 } // namespace iotledger

@@ -7,6 +7,7 @@
 #include "chaincode-builder.h"
 
 #include <algorithm>
+#include <charconv>
 #include <cstdlib>
 #include <fcntl.h>
 #include <fstream>
@@ -61,14 +62,63 @@ FindJsonText(const nlohmann::ordered_json& json, const std::string& pointer)
     return json.contains(place) && json[place].is_string() ? json[place].get<std::string>() : "";
 }
 
+nlohmann::ordered_json
+ReadJsonFile(const fs::path& path) // without fields, if it is missing or malformed
+{
+    return nlohmann::ordered_json::parse(std::ifstream(path), nullptr, false);
+}
+
+/// @return the numbers of a version such as 2.5.8, 2.5 or 2.x; none if it has another form
+std::vector<unsigned>
+SplitVersion(std::string_view text)
+{
+    std::vector<unsigned> numbers;
+    while (text.find_first_not_of(".x*") != std::string_view::npos)
+    {
+        const auto part = text.substr(0, text.find('.'));
+        const auto [end, error] =
+            std::from_chars(part.data(), part.data() + part.size(), numbers.emplace_back());
+        if (error != std::errc() || end != part.data() + part.size())
+        {
+            return {};
+        }
+        text.remove_prefix(std::min(part.size() + 1, text.size()));
+    }
+    return numbers;
+}
+
+/// @return false if @p version is not in npm's @p range. It knows only the usual forms: 2.5.8, 2.5,
+/// 2.x, ~2.5.8 and ^2.5.8. Any other accepts all versions.
+bool
+FitsRange(const std::string& version, const std::string& range)
+{
+    const bool isCaret = range.rfind('^', 0) == 0;
+    const bool isTilde = range.rfind('~', 0) == 0;
+    const auto least = SplitVersion(range.substr(isCaret || isTilde ? 1 : 0));
+    const auto own = SplitVersion(version);
+    if (least.empty() || own.size() < least.size())
+    {
+        return true;
+    }
+    auto fixed = least.end(); // the numbers before it must be the same
+    if (isCaret)
+    {
+        fixed = std::find_if(least.begin(), fixed - 1, [](unsigned part) { return part > 0; }) + 1;
+    }
+    else if (isTilde && least.size() > 2)
+    {
+        fixed = least.begin() + 2;
+    }
+    return std::equal(least.begin(), fixed, own.begin()) && own >= least;
+}
+
 bool
 HasBrokenTransformer(const fs::path& modules)
 {
     for (const auto& folder : {modules / "fabric-contract-api/node_modules", modules})
     {
-        if (std::ifstream file{folder / TRANSFORMER / "package.json"})
+        if (const auto json = ReadJsonFile(folder / TRANSFORMER / "package.json"); json.is_object())
         {
-            const auto json = nlohmann::ordered_json::parse(file, nullptr, false);
             return FindJsonText(json, "/version") == BROKEN_TRANSFORMER &&
                    fs::exists(modules / "fabric-contract-api");
         }
@@ -84,7 +134,10 @@ class ChaincodeBuilder::Package
   public:
     explicit Package(const ChaincodeFolder& folder)
         : json(nlohmann::ordered_json::parse(folder.Read("package.json"))),
-          isLocked(folder.Has("package-lock.json") || folder.Has("npm-shrinkwrap.json"))
+          isLocked(folder.Has("package-lock.json") || folder.Has("npm-shrinkwrap.json")),
+          lock(ReadJsonFile(folder.GetPath() / (folder.Has("npm-shrinkwrap.json")
+                                                    ? "npm-shrinkwrap.json"
+                                                    : "package-lock.json")))
     {
         const auto main = FindJsonText(json, "/main");
         const bool lacksMain = !folder.Has(main) && !folder.Has(main + ".js");
@@ -113,6 +166,26 @@ class ChaincodeBuilder::Package
         return needs;
     }
 
+    /// @return whether @p modules has the packages that it needs, in versions that npm might choose
+    bool IsServedBy(const fs::path& modules) const
+    {
+        const auto needs = GetNeeds();
+        return std::all_of(needs.begin(), needs.end(), [&](const auto& need) {
+            const auto& [name, range] = need;
+            const auto version =
+                FindJsonText(ReadJsonFile(modules / name / "package.json"), "/version");
+            const nlohmann::ordered_json::json_pointer top;
+            const auto locked =
+                FindJsonText(lock,
+                             (top / "packages" / ("node_modules/" + name) / "version").to_string());
+            const auto lockedByNpm6 =
+                FindJsonText(lock, (top / "dependencies" / name / "version").to_string());
+            std::error_code ignored;
+            return fs::exists(modules / name, ignored) && FitsRange(version, range) &&
+                   FitsRange(version, locked) && FitsRange(version, lockedByNpm6);
+        });
+    }
+
     /// @return whether what npm installs depends on more files than package.json and its lock
     bool InstallsFromSources() const
     {
@@ -135,6 +208,7 @@ class ChaincodeBuilder::Package
 
     nlohmann::ordered_json json;
     bool isLocked;
+    nlohmann::ordered_json lock;
     bool needsBuild;
 };
 
@@ -211,6 +285,10 @@ ChaincodeBuilder::BuildNode() const
         {
             Run({{"npm", "run", "build"}, entry});
         }
+        if (!package.GetScript("prestart").empty()) // once, since all processes share the folder
+        {
+            Run({{"npm", "run", "prestart"}, entry});
+        }
     });
     const bool isBroken = HasBrokenTransformer(folder / "node_modules");
     if (isBroken || (installs && package.LeavesTransformerOpen()))
@@ -228,10 +306,6 @@ ChaincodeBuilder::BuildNode() const
         const bool hasServer = script.empty() && m_folder.Has("server.js");
         script = hasServer ? "node server.js" : "fabric-chaincode-node start";
     }
-    if (const auto before = package.GetScript("prestart"); !before.empty())
-    {
-        script = "(" + before + ") && " + script;
-    }
     return {{"/bin/sh", "-c", script + " \"$@\"", "sh"},
             folder,
             {{"PATH", (folder / "node_modules/.bin").string() + ":" + GetVariable("PATH")}}};
@@ -241,16 +315,12 @@ ChaincodeBuilder::BuildNode() const
 fs::path
 ChaincodeBuilder::FindModules(const Package& package) const
 {
-    const auto needs = package.GetNeeds();
     for (auto folder = m_folder.GetPath(); folder.has_relative_path();
          folder = folder.parent_path())
     {
         auto modules = folder / "node_modules";
         std::error_code ignored;
-        if (fs::is_directory(modules, ignored) &&
-            std::all_of(needs.begin(), needs.end(), [&](const auto& need) {
-                return fs::exists(modules / need.first, ignored);
-            }))
+        if (fs::is_directory(modules, ignored) && package.IsServedBy(modules))
         {
             return modules;
         }
@@ -310,7 +380,8 @@ void
 ChaincodeBuilder::Run(const ProgramCommand& command) const
 {
     const auto failure = "cannot be built: `" + command.arguments[0] + " " + command.arguments[1] +
-                         (command.arguments[1] == "run" ? " build" : "") + "` has ";
+                         (command.arguments[1] == "run" ? " " + command.arguments[2] : "") +
+                         "` has ";
     const ProgramLog log;
     ChildProcess tool(command, log);
     const RealWait wait(BUILD_LIMIT, failure + "not ended within 15 minutes", m_watch);

@@ -20,6 +20,33 @@ namespace iotledger
 
 namespace fs = std::filesystem;
 
+namespace
+{
+
+/// @return whether it is a folder such as 0001-10tps, with the runs of one point of a sweep
+bool
+IsPointFolder(const fs::path& path)
+{
+    const auto name = path.filename().string();
+    std::error_code ignored;
+    return name.size() >= 4 && name.find_first_not_of("0123456789") >= 4 &&
+           fs::exists(path / "scenario.yaml", ignored);
+}
+
+bool
+IsResultFolder(const fs::path& path)
+{
+    const auto has = [&path](const char* name) {
+        std::error_code ignored;
+        return fs::exists(path / name, ignored);
+    };
+    return IsPointFolder(path) || has("inputs/.copies.json") ||
+           (has("manifest.json") && (has("inputs") || has("scenario.yaml"))) ||
+           (has("scenario.yaml") && std::any_of(fs::directory_iterator(path), {}, IsPointFolder));
+}
+
+} // namespace
+
 ChaincodeFolder::ChaincodeFolder(fs::path path)
     : m_path(std::move(path))
 {
@@ -60,8 +87,7 @@ ChaincodeFolder::AddFiles(const fs::path& below, uintmax_t& bytes)
         }
         else if (entry.is_directory(ignored) && name.front() != '.' && name != "node_modules" &&
                  relative != "results" && !(relative == "vendor" && IsGo()) &&
-                 !Has(relative + "/scenario.yaml") && !Has(relative + "/inputs/.copies.json") &&
-                 !(Has(relative + "/manifest.json") && Has(relative + "/inputs")))
+                 !IsResultFolder(entry.path()))
         {
             AddFiles(relative, bytes);
         }

@@ -24,6 +24,9 @@ namespace
 /// Keys that a chaincode may read at once; sampleconfig/core.yaml, maxSizeGetMultipleKeys.
 constexpr uint32_t MOST_KEYS_AT_ONCE = 1000;
 
+constexpr std::size_t MOST_UNSETTLED = 256; //!< calls whose IDs are remembered
+constexpr double LAST_WAIT = 2;             //!< [s] for late requests, before a process is killed
+
 /// @return the name of a function as a line of text can have it.
 std::string
 ShowFunction(std::string name)
@@ -36,6 +39,18 @@ ShowFunction(std::string name)
         [](unsigned char letter) { return letter < ' ' || letter > '~'; },
         '?');
     return name;
+}
+
+/// @throws ProgramError
+ShimMessage
+DecodeShimMessage(const SharedBytes& bytes)
+{
+    auto message = ShimMessage::Decode(bytes);
+    if (!message)
+    {
+        throw ProgramError("has sent a message that is no ChaincodeMessage");
+    }
+    return std::move(*message);
 }
 
 } // namespace
@@ -66,7 +81,7 @@ ChaincodeProcess::Start()
     if (!m_stream)
     {
         Try(nullptr, [this] {
-            const auto wait = BeginWait("has not registered with its peer");
+            const auto wait = BeginWait("has not registered with its peer", m_settings.timeout);
             Launch(wait);
             Register(wait);
         });
@@ -77,6 +92,17 @@ void
 ChaincodeProcess::Stop()
 {
     ReportUsage();
+    try
+    {
+        if (!m_unsettled.empty() && !m_hasFailed)
+        {
+            Settle(BeginWait("has not become quiet", LAST_WAIT));
+        }
+    }
+    catch (const ProgramError&) // it has answered all its calls, so only a warning may be lost
+    {
+        m_unsettled.clear();
+    }
     m_process.reset(); // first, or it would complain of its connection
     m_stream.reset();
 }
@@ -138,31 +164,31 @@ ChaincodeProcess::Converse(ChaincodeStub& stub, bool isInit)
 {
     using Type = ShimMessage::Type;
     ReportUsage();
-    const auto wait = BeginWait("has not answered");
+    // Peers that share a process call it with the same ID, and their requests must not be mixed.
+    auto id = stub.GetChannelId() + "/" + stub.GetTxId();
+    if (m_unsettled.count(id) > 0 || m_unsettled.size() >= MOST_UNSETTLED)
+    {
+        Settle(BeginWait("has not ended its earlier calls", m_settings.timeout));
+    }
+    const auto wait = BeginWait("has not answered", m_settings.timeout);
     ShimTransaction transaction(stub, m_settings.name, isInit);
     m_stream->Send(transaction.Begin().Encode());
     for (uint32_t count = 1;; ++count)
     {
         const auto message = Receive(wait);
-        if (message.IsRequest() && transaction.Owns(message))
+        const bool isLast = message.type == Type::COMPLETED || message.type == Type::ERROR;
+        if (!transaction.Owns(message) || !(isLast || message.IsRequest()))
+        {
+            HandleStray(message);
+        }
+        else if (!isLast)
         {
             m_stream->Send(transaction.Answer(message).Encode());
         }
-        else if (message.IsRequest())
-        {
-            m_lateRequest = "it sent " + message.GetTypeName() +
-                            " after its function had returned (is an await missing?)";
-            m_callbacks.warned("chaincode " + m_settings.name + ": " + m_lateRequest);
-            m_stream->Send(message.Refuse("no ledger context").Encode());
-        }
-        else if (message.type != Type::COMPLETED && message.type != Type::ERROR)
-        {
-            throw ProgramError("has sent a message of type " + message.GetTypeName() +
-                               ", which a peer does not take during a call");
-        }
-        else if (transaction.Owns(message))
+        else
         {
             m_latest = {stub.GetFunction(), wait.GetSeconds()};
+            m_unsettled.insert(std::move(id));
             try
             {
                 return transaction.End(message);
@@ -179,12 +205,42 @@ ChaincodeProcess::Converse(ChaincodeStub& stub, bool isInit)
     }
 }
 
-RealWait
-ChaincodeProcess::BeginWait(const std::string& late)
+void
+ChaincodeProcess::HandleStray(const ShimMessage& message)
 {
-    const auto limit = std::to_string(std::lround(m_settings.timeout));
-    return {m_settings.timeout,
-            late + " within " + limit + " s of real time (fabric.chaincodeTimeout)",
+    using Type = ShimMessage::Type;
+    if (message.IsRequest())
+    {
+        m_lateRequest = "it sent " + message.GetTypeName() +
+                        " after its function had returned (is an await missing?)";
+        m_callbacks.warned("chaincode " + m_settings.name + ": " + m_lateRequest);
+        m_stream->Send(message.Refuse("no ledger context").Encode());
+    }
+    else if (message.type != Type::COMPLETED && message.type != Type::ERROR &&
+             message.type != Type::KEEPALIVE)
+    {
+        throw ProgramError("has sent a message of type " + message.GetTypeName() +
+                           ", which a peer does not take during a call");
+    }
+}
+
+void
+ChaincodeProcess::Settle(const RealWait& wait)
+{
+    m_unsettled.clear();
+    while (const auto bytes = m_stream->ReceiveUnlessQuiet(wait))
+    {
+        HandleStray(DecodeShimMessage(*bytes));
+        wait.Check();
+    }
+}
+
+RealWait
+ChaincodeProcess::BeginWait(const std::string& late, double limit)
+{
+    const auto seconds = std::to_string(std::lround(limit));
+    return {limit,
+            late + " within " + seconds + " s of real time (fabric.chaincodeTimeout)",
             [this] {
                 m_callbacks.watch();
                 if (m_process && !m_process->GetEnd().empty())
@@ -269,14 +325,10 @@ ChaincodeProcess::Receive(const RealWait& wait)
 {
     while (true)
     {
-        auto message = ShimMessage::Decode(m_stream->Receive(wait));
-        if (!message)
+        auto message = DecodeShimMessage(m_stream->Receive(wait));
+        if (message.type != ShimMessage::Type::KEEPALIVE)
         {
-            throw ProgramError("has sent a message that is no ChaincodeMessage");
-        }
-        if (message->type != ShimMessage::Type::KEEPALIVE)
-        {
-            return std::move(*message);
+            return message;
         }
     }
 }

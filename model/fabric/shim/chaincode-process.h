@@ -14,6 +14,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 
 namespace ns3
@@ -87,7 +88,9 @@ class ChaincodeProcess : public Chaincode
 
     ChaincodeResponse Execute(ChaincodeStub& stub, bool isInit);
     ChaincodeResponse Converse(ChaincodeStub& stub, bool isInit);
-    RealWait BeginWait(const std::string& late);
+    void HandleStray(const ShimMessage& message); //!< which is no part of a call that goes on
+    void Settle(const RealWait& wait);            //!< handles what earlier calls still send
+    RealWait BeginWait(const std::string& late, double limit); //!< @param limit [s]
     void Launch(const RealWait& wait);
     void Register(const RealWait& wait);
     ShimMessage Receive(const RealWait& wait);
@@ -101,6 +104,7 @@ class ChaincodeProcess : public Chaincode
     std::optional<Usage> m_latest;           //!< of the call whose CPU time is not read yet
     std::optional<double> m_cpuSeconds;      //!< [s] of the process, when that call began
     std::string m_lateRequest;               //!< tells of the latest request after its call's end
+    std::set<std::string> m_unsettled; //!< CHANNEL/ID of the calls that have ended since Settle
     bool m_hasFailed{false};
 };
 

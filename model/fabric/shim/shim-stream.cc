@@ -84,15 +84,39 @@ ShimStream::Receive(const RealWait& wait)
         {
             return std::move(*message);
         }
-        if (!m_failure.empty())
+        Exchange(wait);
+    }
+}
+
+std::optional<SharedBytes>
+ShimStream::ReceiveUnlessQuiet(const RealWait& wait)
+{
+    const std::lock_guard lock(m_mutex);
+    auto message = m_reader.Next();
+    for (int pings = 0; !message && pings < 2; ++pings)
+    {
+        Flush(); // or the ping would overtake the messages
+        m_session.Ping({});
+        for (m_awaitsPingAck = true; m_awaitsPingAck; wait.Check())
         {
-            throw ProgramError(m_failure);
+            Exchange(wait);
         }
-        Flush();
-        if (!(m_frames.empty() ? Read(true) : m_socket.Await(true) && Read(false)))
-        {
-            wait.Check();
-        }
+        message = m_reader.Next();
+    }
+    return message;
+}
+
+void
+ShimStream::Exchange(const RealWait& wait)
+{
+    if (!m_failure.empty())
+    {
+        throw ProgramError(m_failure);
+    }
+    Flush();
+    if (!(m_frames.empty() ? Read(true) : m_socket.Await(true) && Read(false)))
+    {
+        wait.Check();
     }
 }
 
@@ -228,6 +252,7 @@ ShimStream::ReceivePing()
 void
 ShimStream::HandlePingAck(const Http2Ping& /* ping */)
 {
+    m_awaitsPingAck = false;
 }
 
 void

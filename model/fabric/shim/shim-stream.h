@@ -43,7 +43,21 @@ class ShimStream : private Http2Observer
 
     SharedBytes Receive(const RealWait& wait); //!< @throws ProgramError
 
+    /**
+     * @return a message that the chaincode sends in reaction to what it has been sent so far; none
+     * if it is quiet. Two pings tell, since Node.js acknowledges the first before its shim has
+     * seen the messages that came with it.
+     *
+     * A gRPC server closes its connection at the fourth ping in a row, so after none, do not call
+     * this again until the chaincode has sent something.
+     *
+     * @throws ProgramError
+     */
+    std::optional<SharedBytes> ReceiveUnlessQuiet(const RealWait& wait);
+
   private:
+    void Exchange(const RealWait& wait); //!< sends, and takes what comes within one step
+
     void Flush();          //!< sends what there is room for
     bool Read(bool waits); //!< takes what has come @return whether anything has
     void AnswerPings();
@@ -71,7 +85,8 @@ class ShimStream : private Http2Observer
     std::vector<uint8_t> m_frames;   //!< to be sent
     std::vector<uint8_t> m_received; //!< a buffer
     std::size_t m_unreturned{0};     //!< [B] received since the windows were last widened
-    std::string m_failure;           //!< why nothing more will come; empty: it may
+    bool m_awaitsPingAck{false};
+    std::string m_failure; //!< why nothing more will come; empty: it may
 
     std::mutex m_mutex; //!< for all of the above, and m_isClosing
     std::condition_variable m_closing;

@@ -6,7 +6,7 @@
 
 #include "shim-transaction.h"
 
-#include "ns3/chaincode-container.h"
+#include "ns3/chaincode-call.h"
 
 namespace ns3
 {
@@ -52,6 +52,10 @@ ShimTransaction::ShimTransaction(ChaincodeStub& stub, const std::string& name, b
       m_name(name),
       m_isInit(isInit)
 {
+    if (auto* call = dynamic_cast<ChaincodeCall*>(&stub))
+    {
+        call->LeaveOutShim();
+    }
 }
 
 ShimMessage
@@ -282,12 +286,9 @@ ShimTransaction::GetResults(const std::string& id, const SharedBytes* metadata)
     const auto hasMore = [query] {
         return query->states ? query->states->HasNext() : query->history->HasNext();
     };
-    // The stub reads its next 100 results when the last one is taken. That one is held back until
-    // the chaincode asks for more, so that the read set has nothing that a real peer has not read.
-    const uint32_t most =
-        ChaincodeContainer::PAGE_SIZE - (std::exchange(query->hasAnswered, true) ? 0 : 1);
     ProtobufWriter response;
-    for (uint32_t count = 0; (metadata || count < most) && hasMore(); ++count)
+    for (uint32_t count = 0; (metadata || count < ChaincodeContainer::PAGE_SIZE) && hasMore();
+         ++count)
     {
         const auto result = query->states ? EncodeResult(m_name, query->states->Next())
                                           : EncodeResult(query->history->Next());

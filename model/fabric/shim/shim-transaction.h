@@ -47,7 +47,6 @@ class ShimTransaction
     {
         ChaincodeStub::StateIterator states;
         ChaincodeStub::HistoryIterator history;
-        bool hasAnswered{false}; //!< the chaincode has got its first results
     };
 
     /// The parts of a PutState, a DelState, a PutStateMetadata or a WriteRecord.
