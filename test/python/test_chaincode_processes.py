@@ -15,6 +15,7 @@ from pathlib import Path
 
 import iotledger as il
 import pytest
+from iotledger._find import limit_cost
 
 FAKE = Path(__file__).with_name("fake_chaincode.py")
 PROGRAM = [sys.executable, "-m", "iotledger"]
@@ -262,6 +263,25 @@ def test_installed_packages_are_used_only_if_their_versions_fit(tmp_path, monkey
     assert calls.exists() != fits
 
 
+def test_a_build_that_fails_after_writing_the_main_file_is_used_with_a_warning(tmp_path, monkeypatch):
+    tool(tmp_path, monkeypatch, "npm", "cp a.ts a.js; exit 2")
+    folder = package(tmp_path / "cc", main="a.js", scripts={"start": "./start.sh", "build": "tsc"})
+    with pytest.raises(il.RunError, match="`npm run build` has ended with exit code 2"):
+        il.run(load("any", chaincode=folder))
+    (folder / "a.ts").write_text("")
+
+    for _ in range(2):  # the second run builds nothing
+        assert "`npm run build` has failed" in str(il.run(load("any", chaincode=folder)).manifest["warnings"])
+
+
+def test_an_error_at_the_start_is_named_with_the_file_in_the_folder_of_the_user(tmp_path):
+    folder = package(tmp_path / "cc")
+    script(folder / "start.sh", 'echo "$PWD/start.sh:2"; echo "SyntaxError: no luck"; exit 1')
+
+    with pytest.raises(il.RunError, match=f"exit code 1 .SyntaxError: no luck.\n{folder}/start.sh:2"):
+        il.run(load("any", chaincode=folder))
+
+
 def test_prestart_runs_once_for_all_peers_and_runs(tmp_path, monkeypatch):
     calls = tool(tmp_path, monkeypatch, "npm", "printf x >> made")
     folder = package(tmp_path / "cc", scripts={"start": "./start.sh", "prestart": "printf x >> made"})
@@ -298,6 +318,24 @@ def test_runs_warn_when_an_edit_makes_them_use_the_copy(tmp_path):
     assert sorted(warned) == [False, True]
     with pytest.warns(UserWarning, match="cc has changed"):
         il.Scenario.load(out / "scenario.yaml")
+
+
+def test_the_command_says_that_an_edit_has_replaced_the_runs(tmp_path):
+    folder = package(tmp_path / "cc")
+    (tmp_path / "s.yaml").write_text(json.dumps(load("any", chaincode=folder, organizations=1)))
+    for text, is_said in (("first", False), ("second", True)):
+        (folder / "a.js").write_text(text)
+
+        assert ("cc had changed" in command(tmp_path, "run", "s.yaml").stderr) == is_said
+
+
+def test_find_expects_the_calls_of_a_real_chaincode_to_take_time():
+    scenario = il.Scenario.of(load("any"))
+    calls = limit_cost.count_calls(il.run(scenario).folder)
+    with_calls, without = (limit_cost.expect(scenario, 5, [limit_cost.Measured(scenario, 5, 0, 0, own)]).seconds
+                           for own in (calls, 0))
+
+    assert calls == 4 and with_calls - without == pytest.approx(4 * limit_cost.CALL_SECONDS)
 
 
 def test_find_warns_of_an_edit_between_its_trials(tmp_path):

@@ -90,7 +90,11 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     warn(scenario.warnings)
     try:
         shown = progress.for_stream(advise=lambda: _faster_way(scenario, options.pcap or options.netanim))
+        edited = plan.inputs.edited_programs(out)
         tables = sweeps.execute(plan, options.jobs, options.executor, shown, options.replace, printer)
+        for path in edited:
+            print(f"note: {path} had changed, so its earlier runs were replaced; another --out keeps both versions",
+                  file=sys.stderr)
         if options.export_blocks:
             block_export.publish(out, plan.points, options.export_blocks)
     except sweeps.SweepInterrupted as stop:

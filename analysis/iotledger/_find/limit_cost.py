@@ -8,9 +8,11 @@ An estimate uses only the scenario and counts of earlier trials, so a search mak
 
 from __future__ import annotations
 
+import json
 import math
 import sys
 import time
+from pathlib import Path
 from typing import NamedTuple, Sequence
 
 from .._base import points
@@ -23,6 +25,7 @@ from .._runs.scenario import Scenario
 NODE = {"packet": (1e-3, 100e3), "message": (100e-6, 10e3)}
 EVENT_SECONDS, PACKET_SECONDS, PACKET_BYTES = 2e-6, 40e-6, 1500
 MESSAGE_BYTES, TRANSACTION_BYTES = 150, 50e3
+CALL_SECONDS = 2e-3  # of a real chaincode and the simulator together, rounded up from doc/real-chaincode.rst
 MUCH_MEMORY = 1 << 30  # [B]
 APART = 1.5  # the ratio of two loads from which their trials tell a slope
 FIRST_LINE = 5.0  # [s] after which a log gets a line of progress
@@ -35,6 +38,7 @@ class Measured(NamedTuple):
     load: float
     events: float
     traffic: float  # [B] on the links of servers
+    calls: int = 0  # of real chaincodes
 
 
 class Cost(NamedTuple):
@@ -76,7 +80,14 @@ def expect(scenario: Scenario, load: float, earlier: Sequence[Measured], is_para
         gain = points.expected_gain(core) if fidelity != last.scenario.core.get("network.fidelity") else 1.0
         seconds = max(seconds, events * EVENT_SECONDS * (gain if fidelity == "packet" else 1 / gain),
                       traffic / PACKET_BYTES * PACKET_SECONDS if fidelity == "packet" else 0.0)
+        seconds += last.calls * scale * CALL_SECONDS
     return Cost(seconds, memory)
+
+
+def count_calls(run: Path) -> int:
+    """How often real chaincodes were called in the run in a folder."""
+    path = run / "logs" / "functions.json"
+    return sum(own["calls"] for own in json.loads(path.read_bytes())) if path.is_file() else 0
 
 
 def _work(scenario: Scenario) -> float:

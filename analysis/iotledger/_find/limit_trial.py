@@ -141,8 +141,8 @@ class Runner:
         load = self.load(variant.value)
         if all(own.load != load for own in self._measured):
             traffic = float(outcome.tables.resources[["rx_bytes", "tx_bytes"]].sum().sum()) / 2
-            self._measured.append(
-                limit_cost.Measured(variant.scenario, load, manifest.load(folder)["eventsExecuted"], traffic))
+            self._measured.append(limit_cost.Measured(variant.scenario, load, manifest.load(folder)["eventsExecuted"],
+                                                      traffic, limit_cost.count_calls(folder)))
         return Trial(variant, plan, outcome, measured,
                      [clause for clause, own in zip(self.clauses, measured) if not clause.holds(own)], overload)
 

@@ -171,6 +171,11 @@ class Inputs:
         return any(own.stored == RECORDING and digest_of(own.kind, folder / RECORDING) not in ("", own.digest)
                    for own in self._all())
 
+    def edited_programs(self, folder: Path) -> list[Path]:
+        """The real chaincodes of which a result folder has only a copy with other contents."""
+        return [own.source for own in self._all() if own.kind == PROGRAM and not (folder / own.stored).exists()
+                and any(folder.glob(f"{FOLDER}/*/{glob.escape(own.source.name)}"))]
+
     def remove_older(self, folder: Path) -> None:
         """Removes the copies that a folder has, unless they are needed or were edited. Modules are copied anew."""
         if not (folder / COPIES).is_file():

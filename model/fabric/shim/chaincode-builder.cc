@@ -26,6 +26,7 @@ namespace
 {
 
 constexpr double BUILD_LIMIT = 900; //!< [s] three times a peer's chaincode.installTimeout
+constexpr const char* BUILD_FAILED = ".iot-ledger-build-failed"; //!< a mark in an entry
 
 // fabric-contract-api 2.5.8 accepts this release of class-transformer, but calls two functions that
 // it lacks. Then every function of a contract that returns an object fails.
@@ -283,13 +284,34 @@ ChaincodeBuilder::BuildNode() const
         }
         if (package.needsBuild)
         {
-            Run({{"npm", "run", "build"}, entry});
+            // tsc writes its output in spite of type errors, and Fabric's test network goes on.
+            const auto main = entry / FindJsonText(package.json, "/main");
+            std::error_code ignored;
+            const auto before = fs::last_write_time(main, ignored);
+            try
+            {
+                Run({{"npm", "run", "build"}, entry});
+            }
+            catch (const ProgramError&)
+            {
+                m_watch();
+                if (!fs::is_regular_file(main) || fs::last_write_time(main) == before)
+                {
+                    throw;
+                }
+                std::ofstream{entry / BUILD_FAILED};
+            }
         }
         if (!package.GetScript("prestart").empty()) // once, since all processes share the folder
         {
             Run({{"npm", "run", "prestart"}, entry});
         }
     });
+    if (fs::exists(folder / BUILD_FAILED))
+    {
+        m_warned("`npm run build` has failed, but it wrote the main file, which runs as on "
+                 "Fabric's test network; run the build in the contract's folder to see its errors");
+    }
     const bool isBroken = HasBrokenTransformer(folder / "node_modules");
     if (isBroken || (installs && package.LeavesTransformerOpen()))
     {

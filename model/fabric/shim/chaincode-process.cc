@@ -12,6 +12,8 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdlib>
+#include <filesystem>
+#include <sstream>
 
 namespace ns3
 {
@@ -27,9 +29,9 @@ constexpr uint32_t MOST_KEYS_AT_ONCE = 1000;
 constexpr std::size_t MOST_UNSETTLED = 256; //!< calls whose IDs are remembered
 constexpr double LAST_WAIT = 2;             //!< [s] for late requests, before a process is killed
 
-/// @return the name of a function as a line of text can have it.
+/// @return a name or a message as a line of text can have it.
 std::string
-ShowFunction(std::string name)
+ShowInLine(std::string name)
 {
     constexpr std::size_t LONGEST = 100;
     name.resize(std::min(name.size(), LONGEST));
@@ -39,6 +41,43 @@ ShowFunction(std::string name)
         [](unsigned char letter) { return letter < ' ' || letter > '~'; },
         '?');
     return name;
+}
+
+/// @return @p log with the files of @p sources in place of their copies in @p built, which nobody
+/// should edit
+std::string
+NameSourceFiles(std::string log, const std::string& built, const std::string& sources)
+{
+    for (auto at = log.find(built + "/"); !built.empty() && at != std::string::npos;
+         at = log.find(built + "/", at + 1))
+    {
+        const auto rest = at + built.size();
+        std::error_code ignored;
+        if (std::filesystem::is_regular_file(
+                sources + log.substr(rest, log.find_first_of(":')\n", rest) - rest),
+                ignored))
+        {
+            log.replace(at, built.size(), sources);
+            at += sources.size();
+        }
+    }
+    return log;
+}
+
+/// @return the last line of @p log such as "SyntaxError: …" or Go's "panic: …"; empty if none
+std::string
+FindErrorLine(const std::string& log)
+{
+    std::string found;
+    std::istringstream lines(log);
+    for (std::string line; std::getline(lines, line);)
+    {
+        if (line.find("Error: ") < line.find(' ') || line.rfind("panic: ", 0) == 0)
+        {
+            found = ShowInLine(line);
+        }
+    }
+    return found;
 }
 
 /// @throws ProgramError
@@ -131,15 +170,22 @@ ChaincodeProcess::Try(const std::string* function, const std::function<void()>& 
         {
             std::this_thread::sleep_for(RealWait::STEP);
         }
-        if (m_process && !m_process->GetEnd().empty())
+        const bool hasEnded = m_process && !m_process->GetEnd().empty();
+        if (hasEnded)
         {
             reason = "has ended with " + m_process->GetEnd();
         }
         m_hasFailed = true;
         m_process.reset(); // the stream stays: a call further up may be using it
-        const auto log = m_log ? m_log->GetTail() : "";
+        const auto log = NameSourceFiles(m_log ? m_log->GetTail() : "",
+                                         m_settings.command.folder,
+                                         m_settings.address);
+        if (const auto line = FindErrorLine(log); hasEnded && !line.empty())
+        {
+            reason += " (" + line + ")";
+        }
         m_callbacks.failed(m_settings.title + ", " +
-                           (function ? "in " + ShowFunction(*function) : "at its start") + ": it " +
+                           (function ? "in " + ShowInLine(*function) : "at its start") + ": it " +
                            reason + (m_lateRequest.empty() ? "" : "; before, " + m_lateRequest) +
                            (log.empty() ? "" : "\n" + log));
     }

@@ -46,7 +46,7 @@ class ChaincodeProcess : public Chaincode
         std::string name;       //!< by which it is installed
         std::string title;      //!< in errors, such as "chaincode meters of peer1.org1"
         ProgramCommand command; //!< without arguments: it is a service that somebody else runs
-        std::string address;    //!< of such a service
+        std::string address;    //!< of such a service; else the path that the scenario names
         std::string mspId;      //!< of its peer
         uint32_t writeBatch{1}; //!< as in FabricRelease
         double timeout{30};     //!< [s] of real time, to start and for each call
