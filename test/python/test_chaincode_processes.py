@@ -331,7 +331,8 @@ def test_the_command_says_that_an_edit_has_replaced_the_runs(tmp_path):
 
 def test_find_expects_the_calls_of_a_real_chaincode_to_take_time():
     scenario = il.Scenario.of(load("any"))
-    calls = limit_cost.count_calls(il.run(scenario).folder)
+    result = il.run(scenario)
+    calls = limit_cost.count_calls(result.folder)
     with_calls, without = (limit_cost.expect(scenario, 5, [limit_cost.Measured(scenario, 5, 0, 0, own)]).seconds
                            for own in (calls, 0))
 
