@@ -165,7 +165,7 @@ def test_a_scheduler_that_is_no_use_is_named_before_anything_changes(tmp_path):
         free = server.getsockname()[1]
     lonely = Cluster(tmp_path)
     try:
-        for executor, said in ((f"dask://127.0.0.1:{free}", f"expected a Dask scheduler at 127.0.0.1:{free}, none"),
+        for executor, said in ((f"dask://127.0.0.1:{free}", f"expected a Dask scheduler at 127.0.0.1:{free}, but"),
                                (lonely.executor, "expected workers at the Dask scheduler"),
                                ("mpi", "expected several processes, as 'mpiexec -n 3"),
                                ("127.0.0.1", "expected dask://HOST:PORT or mpi, got '127.0.0.1'")):

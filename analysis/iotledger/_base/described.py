@@ -80,7 +80,7 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
         "section fabric": {
             "node": "an orderer or leader",
             "fields": "lie until",
-            "help": "An orderer deceives peers or clients, as selected by the field lie.",
+            "help": "An orderer deceives peers or clients. The field lie selects its behavior.",
         },
         "section keyVerification": {
             "node": "",
@@ -197,7 +197,9 @@ TABLES: dict[str, dict[str, Any]] = {
             "cause": (
                 "text", "",
                 "Why the messages were lost, or what blocks them if they are in flight. Otherwise empty."),
-            "node": ("text", "", "The client on whose connection they were lost or are blocked. Otherwise empty."),
+            "node": (
+                "text", "",
+                "The client on whose connection the messages were lost or are blocked. Otherwise empty."),
             "count": ("integer", "", "Number of messages."),
         },
     },
@@ -215,16 +217,16 @@ TABLES: dict[str, dict[str, Any]] = {
                 "integer", "",
                 "Number of transactions, including invalid ones and those of real programs."),
             "bytes": ("integer", "B", "Size of the block at a peer."),
-            "cut_s": ("real", "s", "When the leader cut it."),
+            "cut_s": ("real", "s", "When the leading orderer cut the block."),
             "agreed_s": ("real", "s", "When the first orderer knew that consensus was reached."),
-            "first_commit_s": ("real", "s", "When the first peer had committed it."),
-            "last_commit_s": ("real", "s", "When the last peer had committed it."),
+            "first_commit_s": ("real", "s", "When the first peer had committed the block."),
+            "last_commit_s": ("real", "s", "When the last peer had committed the block."),
         },
     },
     "caliper": {
         "row": (
             "One row per round of the workload, except those with report: false, with the columns of a Caliper "
-            "report. All attempts at a transaction count as one. A value that is not defined is empty."),
+            "report. A transaction that is retried counts once. A value that is not defined is empty."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -243,7 +245,7 @@ TABLES: dict[str, dict[str, Any]] = {
         },
     },
     "conflicts": {
-        "row": "One row per attempt at a transaction whose client was notified of a read conflict.",
+        "row": "One row per read conflict that was reported to a client. A retried transaction can have several rows.",
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -252,9 +254,9 @@ TABLES: dict[str, dict[str, Any]] = {
             "id": ("integer", "", "Index of the transaction, as in transactions.csv."),
             "attempt": ("integer", "", "Number of the attempt, from 1."),
             "client": ("text", "", "The sender."),
-            "operation": ("text", "", "The operation that it calls."),
+            "operation": ("text", "", "The operation that the transaction calls."),
             "channel": ("text", "", "Channel of the transaction."),
-            "block": ("integer", "", "Number of the block that has the attempt."),
+            "block": ("integer", "", "Number of the block that contains this attempt."),
             "code": ("text", "", "MVCC_READ_CONFLICT for a key, PHANTOM_READ_CONFLICT for a range."),
             "key": (
                 "text", "",
@@ -269,8 +271,8 @@ TABLES: dict[str, dict[str, Any]] = {
                 "same-block if the read was still valid at the start of the block, otherwise earlier-block."),
             "collection": (
                 "text", "",
-                "Private data collection of the key. Empty for the public state. Blocks contain only a private "
-                "key's hash; the column key has the key if any peer has seen it."),
+                "Private data collection of the key. Empty for the public state. Blocks contain only the hash of "
+                "a key in a collection, but the column key shows the key itself if any peer has seen it."),
         },
     },
     "deliveries": {
@@ -293,9 +295,10 @@ TABLES: dict[str, dict[str, Any]] = {
     },
     "devices": {
         "row": (
-            "One row per call of node.record. These columns are followed by one for each keyword that programs "
-            "record. Omitted keywords leave empty cells, and booleans are 0 or 1. Such a column is text if any of"
-            " its cells is not in the simulator's number format, such as open, NA, 007 or 1.50."),
+            "One row per call of node.record. After the columns below, there is one column for each keyword "
+            "argument that programs pass to node.record. Omitted keywords leave empty cells, and booleans are 0 "
+            "or 1. Such a column has the type text if any cell is not a number as the simulator writes it; "
+            "examples are open, NA, 007 and 1.50."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -305,11 +308,13 @@ TABLES: dict[str, dict[str, Any]] = {
         },
     },
     "disagreements": {
-        "row": "One row per peer whose result of a proposal differs from that of the first peer that executed it.",
+        "row": (
+            "One row per endorser that disagreed: its result differs from the result of the first peer that "
+            "executed the same proposal."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
-            "time_s": ("real", "s", "When the other peer had its result."),
+            "time_s": ("real", "s", "When other_peer finished executing the proposal."),
             "round": (
                 "text", "",
                 "Round of the transaction, as in transactions.csv. This and the next five columns are empty for a"
@@ -317,38 +322,42 @@ TABLES: dict[str, dict[str, Any]] = {
             "id": ("integer", "", "Index of the transaction, as in transactions.csv."),
             "attempt": ("integer", "", "Number of the attempt, from 1."),
             "client": ("text", "", "The sender."),
-            "operation": ("text", "", "The operation that it calls."),
-            "code": ("text", "", "How the attempt ended. It can be VALID if enough other peers agreed."),
+            "operation": ("text", "", "The operation that the transaction calls."),
+            "code": ("text", "", "How the attempt ended. The code can be VALID if enough other peers agreed."),
             "transaction": ("text", "", "The transaction ID."),
             "channel": ("text", "", "Channel of the transaction."),
             "chaincode": ("text", "", "The chaincode that was called."),
             "function": ("text", "", "The function that was called."),
             "cause": (
                 "text", "",
-                "chaincode: it is not deterministic, since both peers read the same state. block-height: one peer"
-                " had committed a change to what both read. private-data: one peer lacks a private value. "
-                "unknown: the read set does not show all that was read, and that may have differed."),
+                "Why the results differ. chaincode: both peers read the same state, so the chaincode is not "
+                "deterministic. block-height: only one peer had committed a change to a key that both read. "
+                "private-data: one peer lacks a private value. unknown: the chaincode read data that is not in "
+                "the read set, so the peers may have read different values."),
             "difference": (
                 "text", "",
-                "The first of these that differs: read-version, range-results, status, written-value or "
-                "private-hash, written-keys, key-policy, read-keys, range-bounds, event, response, "
-                "chaincode-version, other."),
-            "namespace": ("text", "", "The chaincode that owns the key. Empty for a status, an event and a response."),
+                "The first part of the results that differs, in this order: read-version, range-results, status, "
+                "written-value or private-hash, written-keys, key-policy, read-keys, range-bounds, event, "
+                "response, chaincode-version, other."),
+            "namespace": (
+                "text", "",
+                "The chaincode that owns the key. Empty if the difference is in a status, an event or a response."),
             "collection": ("text", "", "The key's private data collection. Empty for a public key."),
             "key": (
                 "text", "",
                 "The key, the start of the range or the name of the event, escaped as in conflicts.csv and "
-                "clipped to 200 bytes. A private key appears as its hash, unless it is an argument of the call."),
+                "clipped to 200 bytes. A key in a private data collection appears as its hash, unless it is an "
+                "argument of the call."),
             "peer": ("text", "", "The peer that executed the proposal first."),
-            "height": ("integer", "", "Number of blocks in its ledger at that time."),
+            "height": ("integer", "", "Number of blocks in that peer's ledger when it executed the proposal."),
             "value": (
                 "text", "",
-                "What it had: the value, version, status or policy, or a key that only it used. At most 80 bytes "
-                "around the first difference, escaped like the key."),
+                "The value, version, status or policy on the first peer, or a key that only this peer used. The "
+                "cell shows at most 80 bytes around the first difference, escaped like the column key."),
             "other_peer": ("text", "", "The peer whose result differs."),
             "other_height": ("integer", "", "Number of blocks in the other peer's ledger."),
-            "other_value": ("text", "", "What the other peer had."),
-            "differences": ("integer", "", "Number of all differences between the two results."),
+            "other_value": ("text", "", "The corresponding value on other_peer."),
+            "differences": ("integer", "", "Total number of differences between the two results."),
         },
     },
     "events": {
@@ -394,7 +403,7 @@ TABLES: dict[str, dict[str, Any]] = {
             "connection": ("integer", "", "Number of the connection in order of opening, from 1."),
             "protocol": ("text", "", "Protocol of the port: mqtt, fabric (a peer), orderer or ca."),
             "node": ("text", "", "The simulated node from which the connection starts."),
-            "server": ("text", "", "The server that it leads to; real for a real broker."),
+            "server": ("text", "", "The server that the connection leads to, or the word real for a real broker."),
             "opened_s": ("real", "s", "When the connection was opened."),
             "ended_s": ("real", "s", "When it ended."),
             "end": (
@@ -430,7 +439,9 @@ TABLES: dict[str, dict[str, Any]] = {
         },
     },
     "load": {
-        "row": "One row per sample of one kind of resource, across the nodes of one role. Idle resources have no row.",
+        "row": (
+            "One row per sample, kind of resource and role. Each row summarizes all nodes of the role. Idle "
+            "resources have no row."),
         "join": "busiest",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -450,9 +461,9 @@ TABLES: dict[str, dict[str, Any]] = {
             "queue": ("text", "", "The node with the longest queueing delay at time_s. Empty if nothing waited."),
             "wait_s": (
                 "real", "s",
-                "Queueing delay of the node in the column queue. For a core, disk or link, it is the work ahead "
-                "of a new arrival, which may extend beyond the end of the run. For an inbox or outbox, it is the "
-                "age of the oldest message."),
+                "Queueing delay of the node in the column queue. For a core, disk or link, it is how long a new "
+                "task or packet would have to wait, even if the run ends before then. For an inbox or outbox, it "
+                "is the age of the oldest message."),
         },
     },
     "messages": {
@@ -474,7 +485,10 @@ TABLES: dict[str, dict[str, Any]] = {
                 "text", "",
                 "Identifies a verification together with the data sent after it: device1#2 is the second exchange"
                 " of device 1."),
-            "detail": ("text", "", "Whose key, which topic or which answer the message carries."),
+            "detail": (
+                "text", "",
+                "Depends on the message type: the key's owner, the topic, the recipient of data, or the "
+                "responding device and its answer (Check or Error)."),
             "bytes": ("integer", "B", "Size of the MQTT packet."),
         },
     },
@@ -493,7 +507,9 @@ TABLES: dict[str, dict[str, Any]] = {
                 "attack."),
             "id": ("integer", "", "Number of the operation in order of start, from 1."),
             "source": ("text", "", "The device that started the operation, or the attacker."),
-            "target": ("text", "", "The device or topic that it concerns, all, or the victim of the attack."),
+            "target": (
+                "text", "",
+                "The device or topic that the operation concerns, or the word all. For an attack, the victim."),
             "devices": (
                 "integer", "",
                 "Number of devices that take part, including the source. For topic-register, the recipients of "
@@ -516,8 +532,8 @@ TABLES: dict[str, dict[str, Any]] = {
                 "found a difference itself."),
             "bytes": (
                 "integer", "B",
-                "The operation's MQTT packets to and from the broker; with TLS, its TLS records. An announcement "
-                "of several keys counts with the first of them."),
+                "The operation's MQTT packets to and from the broker; with TLS, its TLS records. If the broker "
+                "announces several keys together, those bytes count toward the registration of the first key."),
         },
     },
     "publishes": {
@@ -551,7 +567,7 @@ TABLES: dict[str, dict[str, Any]] = {
             "chaincode": ("text", "", "The chaincode that sent the query."),
             "collection": ("text", "", "The private data collection. Empty for the public state."),
             "function": ("text", "", "The function that the client called."),
-            "query": ("text", "", "The selector and the sort, with ? for each value."),
+            "query": ("text", "", "The query's selector and sort order. Each value is replaced by ?."),
             "index": ("text", "", "Name of the index that CouchDB used. Empty if it used none."),
             "examined": ("integer", "", "Number of documents that CouchDB examined."),
             "returned": ("integer", "", "Number of documents that it returned."),
@@ -582,7 +598,7 @@ TABLES: dict[str, dict[str, Any]] = {
             "queried_s": (
                 "real", "s",
                 "When the registry had confirmed to the application, or its gateway, that the service exists."),
-            "stored_s": ("real", "s", "When the off-chain data, if any, was stored, and the request referred to it."),
+            "stored_s": ("real", "s", "When the request's off-chain data, if any, had been stored."),
             "requested_s": ("real", "s", "When the request was endorsed, and submitted for ordering."),
             "request_ordered_s": ("real", "s", "When the orderers had agreed on the request's block."),
             "request_committed_s": ("real", "s", "When the first peer had committed that block."),
@@ -591,7 +607,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "retrieved_s": ("real", "s", "When the device had fetched and verified the off-chain data."),
             "acted_s": (
                 "real", "s",
-                "When the device had acted, and had the response of any service that it requested in turn."),
+                "When the device had carried out the request. If the device calls another service, this includes "
+                "the wait for that service's response."),
             "responded_s": ("real", "s", "When the response was endorsed, and submitted for ordering."),
             "response_ordered_s": ("real", "s", "When the orderers had agreed on the response's block."),
             "response_committed_s": ("real", "s", "When the first peer had committed that block."),
@@ -606,8 +623,8 @@ TABLES: dict[str, dict[str, Any]] = {
                 "transaction failed, or the requester crashed)."),
             "code": (
                 "text", "",
-                "The device's status, Fabric's code for the failed transaction, RESPONSE_NOT_FOUND or CRASHED. "
-                "Python reads the column as numbers if it has only statuses."),
+                "The device's status, Fabric's code for the failed transaction, RESPONSE_NOT_FOUND or CRASHED. If"
+                " the column contains only device statuses, Python reads it as numbers."),
         },
     },
     "resources": {
@@ -623,8 +640,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "node": ("text", "", "Name of the node or process."),
             "role": (
                 "text", "",
-                "Role of the node. A programmed device has its group's name, and system is a host's background "
-                "load."),
+                "Role of the node. A programmed device's role is the name of its group. The role system stands "
+                "for a host's background load."),
             "cpu_util": (
                 "real", "",
                 "CPU utilization of the host, from 0 to 1, including everything else that runs on it."),
@@ -639,17 +656,17 @@ TABLES: dict[str, dict[str, Any]] = {
             "process_cpu_s": ("real", "s", "CPU time of the node's own processes. Empty if it has none."),
             "idle_j": (
                 "real", "J",
-                "Energy at the host's idle power, including while a program is down. Empty if the host has no "
-                "figure for it."),
+                "Energy at the host's idle power, including while a program is down. Empty if that power is not "
+                "known for the host."),
             "busy_j": (
                 "real", "J",
-                "Additional energy of busy cores. Nodes that share a host get equal shares of this and of idle_j."
-                " Empty if the host has no figure for it."),
+                "Additional energy of busy cores. On a shared host, busy_j and idle_j are divided equally among "
+                "the nodes. Empty if that power is not known for the host."),
             "radio_j": (
                 "real", "J",
-                "Energy of the radio, from the link profile or, without one, from the host's energy per byte, "
-                "which excludes listening. Empty if there is neither."),
-            "energy_j": ("real", "J", "Sum of idle_j, busy_j and radio_j. Empty unless the first two are known."),
+                "Energy of the radio, computed from the link profile. Without a link profile, it is computed from"
+                " the host's energy per byte, and excludes listening. Empty if neither is known."),
+            "energy_j": ("real", "J", "Sum of idle_j, busy_j and radio_j. Empty unless idle_j and busy_j are known."),
             "measured_s": (
                 "real", "s",
                 "Duration of the row, excluding time in which the run only waited for a timeout. Rows with 0 are "
@@ -699,17 +716,18 @@ TABLES: dict[str, dict[str, Any]] = {
             "outcome": ("text", "", "ok, lost or in-flight (at the end of the run)."),
             "to_broker_s": (
                 "real", "s",
-                "Stage until the last byte first reaches the publisher's broker. Includes the publisher's waits "
-                "for a connection, for a free slot in its in-flight window, and for TCP retransmissions."),
+                "First stage: from publishing until the complete message first reaches the publisher's broker. "
+                "Includes the publisher's waits for a connection, for a free slot in its in-flight window, and "
+                "for TCP retransmissions."),
             "in_broker_s": (
                 "real", "s",
-                "Stage until a broker last passes the message to the subscriber's connection. Includes forwarding"
-                " over bridges, time in the subscriber's queue, and waits for the broker's CPU, for an offline "
-                "subscriber and for the PUBREL of QoS 2."),
+                "Second stage: until a broker writes the message to the subscriber's connection for the last "
+                "time. Includes forwarding over bridges, time in the subscriber's queue, and waits for the "
+                "broker's CPU, for an offline subscriber and for the PUBREL of QoS 2."),
             "to_subscriber_s": (
                 "real", "s",
-                "Stage until the subscriber's application receives the message. At QoS 2, includes the round trip"
-                " until the broker's PUBREL arrives."),
+                "Third stage: until the subscriber's application receives the message. At QoS 2, includes the "
+                "round trip until the broker's PUBREL arrives."),
             "cause": ("text", "", "Why the message has not arrived, as in balance.csv."),
         },
     },
@@ -723,11 +741,11 @@ TABLES: dict[str, dict[str, Any]] = {
             "run": ("integer", "", "Number of the run."),
             "round": (
                 "text", "",
-                "Label of the round, or platform, devices or keyVerification for the transactions of those "
-                "sections."),
+                "Label of the round. For a transaction outside the workload, the section that sent it: platform, "
+                "devices or keyVerification."),
             "id": ("integer", "", "Index of the transaction in the round, from 0."),
             "client": ("text", "", "The sender."),
-            "operation": ("text", "", "The operation that it calls."),
+            "operation": ("text", "", "The operation that the transaction calls."),
             "kind": ("text", "", "write (ordered) or read (evaluated by one peer)."),
             "submit_s": ("real", "s", "When the client started the transaction."),
             "endorsed_s": ("real", "s", "When Endorse returned."),
@@ -737,7 +755,7 @@ TABLES: dict[str, dict[str, Any]] = {
             "committed_s": (
                 "real", "s",
                 "When CommitStatus returned or, with fabric-network, the commit event arrived. That event can "
-                "overtake the acknowledgement."),
+                "arrive before Submit is acknowledged."),
             "end_s": ("real", "s", "When the transaction ended."),
             "latency_s": ("real", "s", "Time from submit_s to end_s."),
             "block": ("integer", "", "Number of its block in its channel. Empty if committed_s is empty."),
@@ -763,8 +781,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "add-consenter-missed": {
         "meaning": (
-            "The fault add-consenter did not happen: the run ended first, or there was nothing to act on. detail "
-            "says which."),
+            "The fault add-consenter did not happen: the run ended first, or the fault had nothing to act on. The"
+            " column detail gives the reason."),
         "fields": {},
     },
     "add-consenter-refused": {
@@ -775,13 +793,13 @@ EVENTS: dict[str, dict[str, Any]] = {
         },
     },
     "alter-data": {
-        "meaning": "Somebody started to alter the off-chain data that this application stores.",
+        "meaning": "An attacker started to alter the off-chain data that this application stores.",
         "fields": {},
     },
     "alter-data-missed": {
         "meaning": (
-            "The fault alter-data did not happen: the run ended first, or there was nothing to act on. detail "
-            "says which."),
+            "The fault alter-data did not happen: the run ended first, or the fault had nothing to act on. The "
+            "column detail gives the reason."),
         "fields": {},
     },
     "answer-missing": {
@@ -798,25 +816,27 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "commits-resumed": {
         "meaning": (
-            "The first new block after a leader's crash was committed, under any leader. Without a crash: the "
-            "first block of a new leader."),
+            "A block was committed for the first time since the Raft leader crashed. If the leader changed "
+            "without a crash, the event marks the new leader's first block."),
         "fields": {
             "channel": "The channel.",
-            "seconds": "Time since the crash or, without one, since the previous block was committed.",
+            "seconds": "Time since the crash. Without a crash, the time since the previous block was committed.",
         },
     },
     "compromise": {
-        "meaning": "An orderer started to lie. Or: A device or the broker started to lie about keys.",
+        "meaning": (
+            "A compromised orderer started to deceive peers or clients. Or: A device or the broker started to lie"
+            " about keys."),
         "fields": {},
     },
     "compromise-ended": {
-        "meaning": "The orderer stopped lying.",
+        "meaning": "The compromised orderer behaves correctly again.",
         "fields": {},
     },
     "compromise-missed": {
         "meaning": (
-            "The fault compromise did not happen: the run ended first, or there was nothing to act on. detail "
-            "says which."),
+            "The fault compromise did not happen: the run ended first, or the fault had nothing to act on. The "
+            "column detail gives the reason."),
         "fields": {},
     },
     "connection-limit": {
@@ -840,14 +860,18 @@ EVENTS: dict[str, dict[str, Any]] = {
         },
     },
     "consenter-added": {
-        "meaning": "The administrator saw the addition take effect on a channel, up to a second late.",
+        "meaning": (
+            "The orderer was added to a channel's consenters. The event is written when the administrator "
+            "notices, up to a second later."),
         "fields": {
             "channel": "The channel.",
             "count": "Number of consenters now.",
         },
     },
     "consenter-removed": {
-        "meaning": "The administrator saw the removal take effect on a channel, up to a second late.",
+        "meaning": (
+            "The orderer was removed from a channel's consenters. The event is written when the administrator "
+            "notices, up to a second later."),
         "fields": {
             "channel": "The channel.",
             "count": "Number of consenters now.",
@@ -859,14 +883,14 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "crash-missed": {
         "meaning": (
-            "The fault crash did not happen: the run ended first, or there was nothing to act on. detail says "
-            "which."),
+            "The fault crash did not happen: the run ended first, or the fault had nothing to act on. The column "
+            "detail gives the reason."),
         "fields": {},
     },
     "data-refused": {
         "meaning": (
-            "The device refused off-chain data that is missing, altered, not sealed for it, or not signed by a "
-            "member of the ledger's organizations."),
+            "The device refused off-chain data that is missing, altered, not encrypted for this device, or not "
+            "signed by a member of the ledger's organizations."),
         "fields": {
             "cause": "The reason.",
         },
@@ -881,14 +905,15 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "expire-missed": {
         "meaning": (
-            "The fault expire did not happen: the run ended first, or there was nothing to act on. detail says "
-            "which."),
+            "The fault expire did not happen: the run ended first, or the fault had nothing to act on. The column"
+            " detail gives the reason."),
         "fields": {},
     },
     "failed": {
         "meaning": (
-            "At the end of a round: its transactions that failed with one code and message. Messages that differ "
-            "only in names and numbers count as one. The node is the first client that had the failure."),
+            "Written at the end of a round, once for each code and error message with which transactions failed. "
+            "Error messages that differ only in names and numbers share a row. The node is the first client that "
+            "had the failure."),
         "fields": {
             "round": "Label of the round.",
             "count": "Number of transactions.",
@@ -906,8 +931,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "flood-missed": {
         "meaning": (
-            "The fault flood did not happen: the run ended first, or there was nothing to act on. detail says "
-            "which."),
+            "The fault flood did not happen: the run ended first, or the fault had nothing to act on. The column "
+            "detail gives the reason."),
         "fields": {},
     },
     "flood-refused": {
@@ -924,8 +949,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "forge-endorsement-missed": {
         "meaning": (
-            "The fault forge-endorsement did not happen: the run ended first, or there was nothing to act on. "
-            "detail says which."),
+            "The fault forge-endorsement did not happen: the run ended first, or the fault had nothing to act on."
+            " The column detail gives the reason."),
         "fields": {},
     },
     "forked": {
@@ -935,7 +960,7 @@ EVENTS: dict[str, dict[str, Any]] = {
         },
     },
     "given-up": {
-        "meaning": "The run stopped waiting after a timeout or limit. detail says what it was waiting for.",
+        "meaning": "The run stopped waiting after a timeout or limit. The column detail says what it was waiting for.",
         "fields": {},
     },
     "key-mismatch": {
@@ -962,12 +987,12 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "link-down-missed": {
         "meaning": (
-            "The fault link-down did not happen: the run ended first, or there was nothing to act on. detail says"
-            " which."),
+            "The fault link-down did not happen: the run ended first, or the fault had nothing to act on. The "
+            "column detail gives the reason."),
         "fields": {},
     },
     "load-began": {
-        "meaning": "The chaincode can be invoked. The times of faults count from here.",
+        "meaning": "The chaincode can now be invoked. The times of faults are measured from this event.",
         "fields": {},
     },
     "log": {
@@ -993,16 +1018,18 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "message-dropped": {
         "meaning": (
-            "A broker or bridge had no room for a message: the first ten for a client have a row each, and a "
-            "final row counts the rest. Or a client or bridge dropped messages of QoS 0 while it had no "
-            "connection."),
+            "A broker or bridge dropped a message because its queue was full. The first ten drops for each "
+            "recipient have a row each, and a final row counts the rest. The event also reports QoS 0 messages "
+            "that a client or bridge dropped while it was disconnected."),
         "fields": {
-            "peer": "The recipient for which there was no room. Empty for messages dropped without a connection.",
+            "peer": "The recipient whose queue was full. Empty for messages dropped while disconnected.",
             "count": "Number of messages.",
         },
     },
     "messages-lost": {
-        "meaning": "A leader was lost, together with messages that it had acknowledged but not ordered.",
+        "meaning": (
+            "The Raft leader changed or failed, and messages that it had acknowledged but not yet ordered were "
+            "lost."),
         "fields": {
             "channel": "The channel.",
             "count": "Number of messages.",
@@ -1017,14 +1044,15 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {},
     },
     "private-data-late": {
-        "meaning": "A peer held up a block for a second or more until it had pulled the block's private data.",
+        "meaning": "A peer delayed a block's commit by a second or more while it pulled the block's private data.",
         "fields": {
             "channel": "The channel.",
             "seconds": "How long the block waited.",
         },
     },
     "private-data-missing": {
-        "meaning": "A peer stopped pulling, and commits a block without private data that it is entitled to.",
+        "meaning": (
+            "A peer gave up pulling private data that it is entitled to, and commits the block without that data."),
         "fields": {
             "channel": "The channel.",
             "count": "Number of missing write sets, one per transaction and collection.",
@@ -1046,16 +1074,16 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "records-lost": {
         "meaning": (
-            "At the end of the run: acknowledged records that the leaders lack. Without readers, the event "
-            "appears only if records were lost."),
+            "At the end of the run: acknowledged records that are missing from the partition leaders' logs. If "
+            "there are no readers (storage.queue.readers), the event appears only if records were lost."),
         "fields": {
             "count": "Number of records lost.",
         },
     },
     "records-read": {
         "meaning": (
-            "At the end of the run: what the readers read. detail also says how many records they read more than "
-            "once."),
+            "At the end of the run: the number of records that the readers (storage.queue.readers) consumed. The "
+            "column detail also says how many they consumed more than once."),
         "fields": {
             "count": "Number of different records.",
             "seconds": "Maximum latency from producer to reader.",
@@ -1066,7 +1094,7 @@ EVENTS: dict[str, dict[str, Any]] = {
             "A peer refused a proposal or a block. Or: An MQTT broker refused a client or its request. Or: A "
             "streaming server refused a camera or a viewer."),
         "fields": {
-            "channel": "The channel. Empty if a proposal names none.",
+            "channel": "The channel. Empty if the proposal names no channel.",
             "cause": "The reason.",
             "peer": "The client. Empty if it has no identifier yet.",
         },
@@ -1084,8 +1112,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "remove-consenter-missed": {
         "meaning": (
-            "The fault remove-consenter did not happen: the run ended first, or there was nothing to act on. "
-            "detail says which."),
+            "The fault remove-consenter did not happen: the run ended first, or the fault had nothing to act on. "
+            "The column detail gives the reason."),
         "fields": {},
     },
     "remove-consenter-refused": {
@@ -1109,12 +1137,12 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "replay-missed": {
         "meaning": (
-            "The fault replay did not happen: the run ended first, or there was nothing to act on. detail says "
-            "which."),
+            "The fault replay did not happen: the run ended first, or the fault had nothing to act on. The column"
+            " detail gives the reason."),
         "fields": {},
     },
     "replay-refused": {
-        "meaning": "The node refused a replayed message, or the attacker.",
+        "meaning": "The node refused a replayed message, or refused to admit the attacker.",
         "fields": {},
     },
     "replay-token": {
@@ -1123,8 +1151,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "replay-token-missed": {
         "meaning": (
-            "The fault replay-token did not happen: the run ended first, or there was nothing to act on. detail "
-            "says which."),
+            "The fault replay-token did not happen: the run ended first, or the fault had nothing to act on. The "
+            "column detail gives the reason."),
         "fields": {},
     },
     "request-refused": {
@@ -1139,8 +1167,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "restart-missed": {
         "meaning": (
-            "The fault restart did not happen: the run ended first, or there was nothing to act on. detail says "
-            "which."),
+            "The fault restart did not happen: the run ended first, or the fault had nothing to act on. The "
+            "column detail gives the reason."),
         "fields": {},
     },
     "revoke": {
@@ -1149,8 +1177,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "revoke-missed": {
         "meaning": (
-            "The fault revoke did not happen: the run ended first, or there was nothing to act on. detail says "
-            "which."),
+            "The fault revoke did not happen: the run ended first, or the fault had nothing to act on. The column"
+            " detail gives the reason."),
         "fields": {},
     },
     "revoke-refused": {
@@ -1166,8 +1194,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "revoked-certificate-missed": {
         "meaning": (
-            "The fault revoked-certificate did not happen: the run ended first, or there was nothing to act on. "
-            "detail says which."),
+            "The fault revoked-certificate did not happen: the run ended first, or the fault had nothing to act "
+            "on. The column detail gives the reason."),
         "fields": {},
     },
     "revoked-certificate-refused": {
@@ -1186,8 +1214,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "sybil-missed": {
         "meaning": (
-            "The fault sybil did not happen: the run ended first, or there was nothing to act on. detail says "
-            "which."),
+            "The fault sybil did not happen: the run ended first, or the fault had nothing to act on. The column "
+            "detail gives the reason."),
         "fields": {},
     },
     "sybil-refused": {
@@ -1200,8 +1228,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "tamper-key-missed": {
         "meaning": (
-            "The fault tamper-key did not happen: the run ended first, or there was nothing to act on. detail "
-            "says which."),
+            "The fault tamper-key did not happen: the run ended first, or the fault had nothing to act on. The "
+            "column detail gives the reason."),
         "fields": {},
     },
     "tampered-send-caught": {
@@ -1214,8 +1242,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "telemetry-heard": {
         "meaning": (
-            "At the end of the run, for each outage: the recovery time, after which messages of all affected "
-            "publishers arrived again. The node is the first one that had the outage."),
+            "At the end of the run, for each outage: the recovery time, until messages from all affected "
+            "publishers arrived again. The column node names the first node of the outage."),
         "fields": {
             "seconds": (
                 "Recovery time from the end of the outage, rounded to milliseconds. Empty if some publishers "
@@ -1223,18 +1251,20 @@ EVENTS: dict[str, dict[str, Any]] = {
         },
     },
     "telemetry-lost": {
-        "meaning": "At the end of a run with outages: the messages that this subscriber lost for one cause.",
+        "meaning": (
+            "At the end of a run with outages: the number of messages that this subscriber lost, with one row per"
+            " cause."),
         "fields": {
             "count": "Number of messages.",
             "cause": "The cause, as in balance.csv.",
         },
     },
     "token-stolen": {
-        "meaning": "The attacker used a token before its viewer did. detail names the stream.",
+        "meaning": "The attacker used a viewer's access token before the viewer did. detail names the stream.",
         "fields": {},
     },
     "undeliverable": {
-        "meaning": "Data could not be sent or did not arrive, or a topic to subscribe to was unknown.",
+        "meaning": "Data could not be sent or did not arrive, or a device tried to subscribe to an unknown topic.",
         "fields": {},
     },
     "unfenced": {
