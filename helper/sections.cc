@@ -64,23 +64,23 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             "Name of the scenario and of its results folder. Default: the name of the scenario "
             "file.").NotSwept(),
         Own("question", Form::TEXT, "",
-            "The question that the scenario answers. The terminal and the report begin with it. "
-            "Like answer and require, this key does not affect the simulation. An included file's "
-            "question and answer are not inherited.").NotSwept(),
+            "The question that the scenario answers, shown first in the terminal and the report. "
+            "The keys question, answer and require do not affect the simulation. The keys question "
+            "and answer are not inherited from an included file.").NotSwept(),
         Structure("answer", Shape::NAMES, "a list of quantities such as [p95 latency, loss]",
-            "The quantities that answer the question, with the main quantity first. They have the "
-            "same names as in the conditions of the command find. Default: loss and latency if "
-            "there are faults or at least 1 % of a round's transactions fail, else latency and "
-            "throughput.").Optional().NotSwept(),
+            "The quantities that answer the question, with the main quantity first. Name them as "
+            "in the conditions of iot-ledger find. Default: latency and throughput. If the "
+            "scenario has faults, or at least 1 % of a round's transactions fail, the default is "
+            "loss and latency.").Optional().NotSwept(),
         Own("require", Form::TEXT, "",
             "A condition that every run has to meet, such as p95 latency < 1s and loss < 0.1%. "
-            "Otherwise the exit code is 1. The value none removes the condition of an included "
-            "file.").NotSwept(),
+            "Otherwise the exit code is 1. The value none removes a condition inherited from an "
+            "included file.").NotSwept(),
         Own("seed", Form::COUNT, "1", "Seed of all random number streams.").UpTo(LARGEST_SEED),
         Own("timeLimit", Form::TIME, "86400s",
             "Simulated time at which a run ends, even if operations are still pending. If the "
-            "scenario's durations and timeouts add up to more than half a day, the default is "
-            "their sum plus one day.")
+            "scenario's durations and timeouts add up to more than half a day, the default limit "
+            "is that sum plus one day.")
             .AtLeast(NanoSeconds(1)),
         Own("include", Form::TEXT, "",
             "Another scenario file to use as a base. Keys in this file override those of the "
@@ -93,20 +93,21 @@ DescribeScenario(const std::vector<SectionDescription>& others)
         Structure("faults", Shape::LIST, "a list of faults such as [{ type: crash, node: broker }]",
             "Faults to inject during a run: failures, attacks and planned changes."),
         Own("faults[].type", Form::CHOICE, "tamper-key",
-            "Type of the fault. The table of faults lists the other fields of each type.")
+            "Fault type. The table of faults lists each type's fields.")
             .WithChoices({faults.begin(), faults.end()}),
         Own("faults[].at", Form::TIME, "0s",
             "Start time of the fault, measured from the start of the run. In a scenario with a "
-            "ledger, node faults are timed from when the chaincode can be invoked."),
+            "ledger, the time of a fault on a node is measured from the moment the chaincode can "
+            "first be invoked."),
         Own("faults[].until", Form::TIME, "0s",
             "End time of the fault, measured from the same moment as the field at. Default: the "
             "fault never ends.").Optional(),
         Own("faults[].node", Form::TEXT, "leader",
-            "Affected node, or a list such as [orderer1, peer1.org2], which is the same as one "
-            "fault for each entry. A glob such as peer*.org3, a role or the name of a device group "
-            "selects all matching nodes to which the fault can apply. For a crash, a glob that "
-            "matches peers or orderers selects no other kinds of node. leader means the orderer "
-            "that is the Raft leader at that time.").As(Shape::NAMES),
+            "Affected node, or a list of nodes such as [orderer1, peer1.org2]. A list creates one "
+            "fault per entry. A glob such as peer*.org3, a role or the name of a device group "
+            "selects all matching nodes to which the fault can apply. If a crash's glob matches "
+            "peers or orderers, only those nodes crash. The value leader selects the Raft leader "
+            "at the time of the fault.").As(Shape::NAMES),
     };
     // clang-format on
     for (const auto& fault : faults)

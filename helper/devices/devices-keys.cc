@@ -92,20 +92,19 @@ DescribeDevices()
     section.keys = {
         Structure("devices", Shape::NAMED, "a map of groups by name, such as { meter: { program: plant:meter } } "
             "(a number of devices is keyVerification.devices)",
-            "Groups of programmed devices, by name. Each device runs a program that you write. For "
-            "example, the devices of a group named meter are meter1, meter2 …, and the section "
-            "hosts refers to them by the role meter."),
+            "Named groups of devices that run a program that you write. The devices of a group "
+            "named meter are meter1, meter2 …, and their role in the section hosts is meter."),
         Own("devices.duration", Form::TIME, "3600s",
-            "Maximum run time of the device programs. With a ledger, it is measured from when the "
-            "chaincode can be invoked; with a platform, from when applications start to send "
-            "requests.")
+            "Maximum run time of the device programs. With a ledger, this time starts once the "
+            "chaincode can be invoked. With the section platform, it starts when applications "
+            "begin to send requests.")
             .AtLeast(NanoSeconds(1)),
         Own("devices.startSpread", Form::TIME, "1s",
             "Each device connects and starts its program at a random time, drawn uniformly between "
             "0 and this value."),
         Own("devices.*.program", Form::TEXT, "",
-            "Program (a plug-in) that each device of the group runs. A Python script can pass it "
-            "as an argument instead.")
+            "Program (a plug-in) that each device of the group runs. A Python script can pass the "
+            "program as an argument instead.")
             .OrOwn(OWN_DEVICES.kind),
         OwnParameters("devices.*.parameters", "the program"),
         Own("devices.*.count", Form::COUNT, "1", "Number of devices in the group.").UpTo(1'000'000),
@@ -122,12 +121,12 @@ DescribeDevices()
             "platform."),
         Own("devices.*.organization", Form::TEXT, "",
             "Name of the organization that issues the devices' identities, such as Org2. The "
-            "devices use that organization's first channel, and its peers are assigned to them "
-            "round-robin as gateways. Default: the devices are assigned round-robin to all "
-            "organizations."),
+            "devices use that organization's first channel. Each device uses one of the "
+            "organization's peers as its gateway, assigned round-robin. Default: the devices are "
+            "assigned round-robin to all organizations."),
         Structure("devices.*.attributes", Shape::OWN, "a map",
-            "Attributes in the certificates with which the devices call the ledger, such as { "
-            "role: meter }. They override the attributes of the organization's clients.")
+            "Attributes in the devices' Fabric certificates, such as { role: meter }. They "
+            "override fabric.organizations[].attributes.")
             .Optional(),
     };
     // clang-format on

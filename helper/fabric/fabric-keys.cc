@@ -50,8 +50,8 @@ DescribeFabric()
             "followed by MSP, such as Org1MSP."),
         Structure("fabric.organizations[].policies", Shape::OWN, "a map",
             "The organization's policies by name (Readers, Writers, Admins, Endorsement). Omitted "
-            "policies are those of the fabric-samples test network. The value none removes a "
-            "policy.").Optional(),
+            "policies default to those of the fabric-samples test network. The value none removes "
+            "a policy.").Optional(),
         Structure("fabric.organizations[].roles", Shape::TEXTS,
             "a list of roles such as [admin, writer, reader]",
             "Roles that are assigned round-robin to this organization's workload clients: admin, "
@@ -59,9 +59,8 @@ DescribeFabric()
             "'Org1MSP:writer'. Default: client.").Optional(),
         Structure("fabric.organizations[].attributes", Shape::OWN, "a map, or a list of maps",
             "Attributes in the certificates of this organization's clients, which a chaincode can "
-            "check, such as { role: auditor }. If you give a list of maps, they are assigned "
-            "round-robin to the workload's clients, and devices use the first map. "
-            "Default: none.").Optional(),
+            "check, such as { role: auditor }. With a list of maps, the workload's clients use the "
+            "maps round-robin, and devices use the first map. Default: none.").Optional(),
         Structure("fabric.organizations[].channels", Shape::TEXTS,
             "a list of channels such as [mychannel1]",
             "Channels that the organization is a member of. Its peers join them, and its clients "
@@ -80,15 +79,15 @@ DescribeFabric()
         OwnParameters("fabric.chaincodeParameters",
             "the chaincode plug-in, or environment variables of a real chaincode"),
         Own("fabric.chaincodeProcess", Form::CHOICE, "",
-            "Which peers share one process of a real chaincode. Peers that share a process also "
-            "share its global variables. "
+            "Which peers share one process of a real chaincode, including the process's global "
+            "variables. "
             "Default: per-peer.").WithChoices({"per-peer", "per-organization", "shared"}).Optional(),
         Own("fabric.chaincodeTimeout", Form::TIME, "",
             "Wall-clock timeout for a real chaincode to start, and to answer each call. If the "
             "timeout expires, the run fails. Default: 30s.").AtLeast(Seconds(1)).Optional(),
         Own("fabric.chaincodeName", Form::TEXT, "none",
-            "Name under which the chaincode is installed. Transactions contain this name. none: "
-            "the chaincode's own name."),
+            "Name under which the chaincode is installed and appears in transactions. none: the "
+            "chaincode's own name."),
         Own("fabric.policy", Form::TEXT, "MAJORITY",
             "Endorsement policy: ANY, ALL or MAJORITY of the organizations, or a signature policy "
             "such as AND('Org1MSP.peer', 'Org2MSP.peer')."),
@@ -211,15 +210,15 @@ DescribeFabric()
         Attribute("fabric.pvtdataStore.deprioritizedDataReconcilerInterval",
             "FabricPeer", "DeprioritizedDataReconcilerInterval"),
         Own("fabric.configtx", Form::TEXT, "none",
-            "Path of a configtx.yaml to read the configuration from. Keys in this section override "
-            "its values.")
+            "Path of a configtx.yaml. Keys in the fabric section override the values from that "
+            "file.")
             .NotSwept(),
         Own("fabric.profile", Form::TEXT, "none",
             "Name of the profile to use in the file fabric.configtx.").NotSwept(),
         Own("fabric.ordererProfile", Form::TEXT, "none",
             "Name of the profile in fabric.configtx that describes the orderers' system channel. "
-            "Only files for Fabric before 2.3 need one. none: the channel's profile names a "
-            "consortium, and the only profile that defines this consortium is used.")
+            "Only files for Fabric before 2.3 need such a profile. With none, the simulator uses "
+            "the only profile that defines the channel's consortium.")
             .NotSwept(),
         Own("fabric.costs", Form::TEXT, "none",
             "Cost profile, which gives the processing times of Fabric's programs: the name of a "
@@ -227,9 +226,10 @@ DescribeFabric()
             .As(Shape::PROFILE),
         Own("faults[].lie", Form::CHOICE, "alter",
             "Behavior of a compromised orderer. alter: it changes a transaction in the blocks that "
-            "it delivers. rehash: it also recomputes the block's hash. sign: it also signs the "
-            "block again. withhold: it delivers no blocks. omit: it acknowledges transactions but "
-            "does not order them.").WithChoices({"alter", "rehash", "sign", "withhold",
+            "it delivers. rehash: like alter, but it recomputes the block's hash. sign: like "
+            "rehash, but it signs the block again. withhold: it delivers no blocks. omit: it "
+            "acknowledges transactions but does not "
+            "order them.").WithChoices({"alter", "rehash", "sign", "withhold",
             "omit"}),
         Own("faults[].forgery", Form::CHOICE, "results",
             "How a client tampers with endorsed transactions (forge-endorsement). results: it adds "
@@ -255,8 +255,8 @@ DescribeFabric()
         {"forge-endorsement", Target::ROLES, "a client", {"forgery", "until"},
             "A client tampers with transactions after they have been endorsed.", true},
         {"remove-consenter", Target::ROLES, "an orderer or leader", {"until"},
-            "An administrator removes an orderer from the consenters of all channels, and adds it "
-            "again at the time until."},
+            "An administrator removes an orderer from the consenters of all channels. The field "
+            "until sets when the orderer is added again."},
         {"replay", Target::ROLES, "a client", {"until"},
             "A client submits every valid transaction a second time.", true},
         {"revoke", Target::ROLES, "a client", {},
@@ -282,7 +282,7 @@ DescribeFabric()
         {"failed",
             "Written at the end of a round, once for each code and error message with which "
             "transactions failed. Error messages that differ only in names and numbers share a "
-            "row. The node is the first client that had the failure.", {
+            "row. The column node names the first client with that failure.", {
             {"round", "Label of the round."},
             {"count", "Number of transactions."},
             {"code", "Their code, as in transactions.csv."},
@@ -331,7 +331,7 @@ DescribeFabric()
             {"cause", "The error message."}}},
         {"consenter-added",
             "The orderer was added to a channel's consenters. The event is written when the "
-            "administrator notices, up to a second later.", {
+            "administrator notices the change, up to 1 s later.", {
             {"channel", "The channel."},
             {"count", "Number of consenters now."}}},
         {"remove-consenter", "The administrator was asked to remove this orderer."},
@@ -340,7 +340,7 @@ DescribeFabric()
             {"cause", "The error message."}}},
         {"consenter-removed",
             "The orderer was removed from a channel's consenters. The event is written when the "
-            "administrator notices, up to a second later.", {
+            "administrator notices the change, up to 1 s later.", {
             {"channel", "The channel."},
             {"count", "Number of consenters now."}}},
     };
@@ -394,7 +394,7 @@ TransactionRow::Describe()
         Column("end_s", &Row::ended, "s", "When the transaction ended."),
         Column("latency_s", &Row::latency, "s", "Time from submit_s to end_s."),
         Column("block", &Row::block, "",
-            "Number of its block in its channel. Empty if committed_s is empty."),
+            "Number of the transaction's block. Empty if committed_s is empty."),
         Column("code", &Row::code, "",
             "VALID or another TxValidationCode for a write, OK for a read, or the gRPC status of "
             "the call that failed."),
@@ -447,7 +447,7 @@ QueryRow::Describe()
         "One row per rich query that a peer's CouchDB answered. A query with more results than "
         "fabric.couchDBConfig.internalQueryLimit has a row for each batch.", {
         Column("run", &Row::run, "", "Number of the run."),
-        Column("time_s", &Row::time, "s", "When the peer had the results."),
+        Column("time_s", &Row::time, "s", "When the peer received the results."),
         Column("peer", &Row::peer, "", "The peer that executed the chaincode."),
         Column("channel", &Row::channel, "", "Channel of the transaction."),
         Column("chaincode", &Row::chaincode, "", "The chaincode that sent the query."),
@@ -459,7 +459,7 @@ QueryRow::Describe()
         Column("index", &Row::index, "",
             "Name of the index that CouchDB used. Empty if it used none."),
         Column("examined", &Row::examined, "", "Number of documents that CouchDB examined."),
-        Column("returned", &Row::returned, "", "Number of documents that it returned."),
+        Column("returned", &Row::returned, "", "Number of documents that CouchDB returned."),
         Column("duration_s", &Row::duration, "s",
             "Time that the peer waited for the results, including any update of the index."),
     });
@@ -493,8 +493,8 @@ ConflictRow::Describe()
             "End of the range, or the last key fetched if the chaincode stopped reading early. "
             "Empty for a key and for an unbounded range."),
         Column("changed_in", &Row::changedIn, "",
-            "same-block if the read was still valid at the start of the block, otherwise "
-            "earlier-block."),
+            "Where the conflicting write was: same-block if the read was still valid at the start "
+            "of the block, otherwise earlier-block."),
         Column("collection", &Row::collection, "",
             "Private data collection of the key. Empty for the public state. Blocks contain only "
             "the hash of a key in a collection, but the column key shows the key itself if any "
@@ -540,18 +540,18 @@ DisagreementRow::Describe()
             "The chaincode that owns the key. Empty if the difference is in a status, an event or "
             "a response."),
         Column("collection", &Row::collection, "",
-            "The key's private data collection. Empty for a public key."),
+            "The key's private data collection. Empty for the public state."),
         Column("key", &Row::key, "",
             "The key, the start of the range or the name of the event, escaped as in conflicts.csv "
             "and clipped to 200 bytes. A key in a private data collection appears as its hash, "
             "unless it is an argument of the call."),
         Column("peer", &Row::peer, "", "The peer that executed the proposal first."),
-        Column("height", &Row::height, "", "Number of blocks in that peer's ledger when it "
+        Column("height", &Row::height, "", "Number of blocks in the first peer's ledger when it "
                                            "executed the proposal."),
         Column("value", &Row::value, "",
-            "The value, version, status or policy on the first peer, or a key that only this peer "
-            "used. The cell shows at most 80 bytes around the first difference, escaped like the "
-            "column key."),
+            "The differing value, version, status or policy on the first peer, or a key that only "
+            "this peer used. At most 80 bytes around the first difference are shown, escaped as in "
+            "the column key."),
         Column("other_peer", &Row::otherPeer, "", "The peer whose result differs."),
         Column("other_height", &Row::otherHeight, "",
             "Number of blocks in the other peer's ledger."),

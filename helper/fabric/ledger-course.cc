@@ -28,9 +28,9 @@ LedgerCourse::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<LedgerCourse>()
             .AddAttribute("SettleTime",
-                          "Startup delay. The run waits this long twice: before it defines the "
-                          "chaincode, so that the channels can start, and before the workload, so "
-                          "that the peers can become idle.",
+                          "The run pauses this long twice during startup. The first pause lets the "
+                          "channels start before the chaincode is defined. The second lets the "
+                          "peers become idle before the workload begins.",
                           TimeValue(Seconds(5)),
                           MakeTimeAccessor(&LedgerCourse::m_settleTime),
                           MakeTimeChecker(Time()))
@@ -41,8 +41,9 @@ LedgerCourse::GetTypeId()
                           MakeTimeAccessor(&LedgerCourse::m_retryInterval),
                           MakeTimeChecker(MilliSeconds(1)))
             .AddAttribute("Patience",
-                          "Timeout for defining the chaincode on each channel, and for all peers "
-                          "to commit the same blocks after the workload has ended.",
+                          "Timeout for two steps: defining the chaincode on each channel, and "
+                          "waiting after the workload until all peers have committed the same "
+                          "blocks.",
                           TimeValue(Seconds(30)),
                           MakeTimeAccessor(&LedgerCourse::m_patience),
                           MakeTimeChecker(Time()));

@@ -67,7 +67,7 @@ KeyExperiment::GetTypeId()
                           MakeUintegerChecker<uint32_t>(MIN_DEVICES, MAX_DEVICES))
             .AddAttribute("Payload",
                           "Size of the data sent in each round [B]. Default: 1 MB, as in section "
-                          "5.1 B of the protocols' paper.",
+                          "5.1 B of the key verification paper.",
                           UintegerValue(1048576),
                           MakeUintegerAccessor(&KeyExperiment::m_payload),
                           // An MQTT packet holds at most 268,435,455 B (MQTT 3.1.1, 2.2.3).
@@ -93,7 +93,8 @@ KeyExperiment::GetTypeId()
             .AddAttribute("Freshness",
                           "Replay protection: the maximum age of data when it arrives. The data "
                           "carries a timestamp and a nonce, and recipients refuse older or "
-                          "duplicate data. 0s: no timestamp or nonce, as in the protocols' paper.",
+                          "duplicate data. 0s: no timestamp or nonce, as in the key verification "
+                          "paper.",
                           TimeValue(Time()),
                           MakeTimeAccessor(&KeyExperiment::m_freshness),
                           MakeTimeChecker(Time()))
@@ -136,10 +137,10 @@ KeyExperiment::GetTypeId()
                           MakeStringAccessor(&KeyExperiment::m_aes),
                           MakeStringChecker())
             .AddAttribute("Qos",
-                          "MQTT quality of service (QoS) of the devices' messages. It is also the "
-                          "default for device programs, and for publishers and subscribers in "
-                          "traffic. A client in traffic uses a persistent session at QoS 1 and 2, "
-                          "and a clean session at QoS 0.",
+                          "MQTT quality of service (QoS) of the devices' messages. This key is "
+                          "also the default QoS of device programs and of the clients in the "
+                          "section traffic. A client in that section uses a persistent session at "
+                          "QoS 1 and 2, and a clean session at QoS 0.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&KeyExperiment::m_qos),
                           MakeUintegerChecker<uint8_t>(0, 2));

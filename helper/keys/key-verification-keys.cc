@@ -69,7 +69,8 @@ DescribeKeyVerification()
         Structure("keyVerification.topics", Shape::LIST,
             "a list of topics such as [{ name: A, subscribers: [1, 2] }], or count and "
             "subscribersPerTopic",
-            "Topics of SSCP: either a list, or a map with count and subscribersPerTopic.")
+            "Topics for the protocol sscp: either a list, or a map with count and "
+            "subscribersPerTopic.")
             .OnlyWith({sscp}),
         Own("keyVerification.topics[].name", Form::TEXT, "", "Name of the topic.").Required(),
         Structure("keyVerification.topics[].subscribers", Shape::TEXTS,
@@ -103,8 +104,8 @@ DescribeKeyVerification()
             "With compromise: how many devices always answer Check (the key matches), as a number "
             "(12) or a percentage (30%). With sybil: the number of fake devices."),
         Own("faults[].broker", Form::FLAG, "false",
-            "true: the broker is compromised, and distributes the attacker's key instead of a "
-            "device's key (compromise)."),
+            "With compromise: whether the broker distributes the attacker's key instead of a "
+            "device's key."),
         Structure("faults[].victims", Shape::TEXTS, "a list of numbers of devices",
             "Numbers of the devices to which a compromised broker sends the false key. Default: "
             "all."),
@@ -113,8 +114,9 @@ DescribeKeyVerification()
             "matches)."),
         Own("faults[].message", Form::CHOICE, "data",
             "With replay: the type of message that the attacker records and resends (data, answer "
-            "or register). With flood: whether it sends data that nobody can decrypt (data) or "
-            "opens connections (connect).").WithChoices({"data", "answer", "register", "connect"}),
+            "or register). With flood: whether the attacker sends data that nobody can decrypt "
+            "(data) or opens "
+            "connections (connect).").WithChoices({"data", "answer", "register", "connect"}),
         Own("faults[].after", Form::TIME, "100ms",
             "With replay: the delay between recording a message and resending it. With "
             "replay-token: the delay between reading a viewer's token from the ledger and using "
@@ -211,30 +213,30 @@ OperationRow::Describe()
             "victim."),
         Column("devices", &Row::devices, "",
             "Number of devices that take part, including the source. For topic-register, the "
-            "recipients of the broadcast."),
+            "number of devices that receive the broadcast."),
         Column("start_s", &Row::start, "s", "When the operation started."),
         Column("end_s", &Row::end, "s", "When it ended."),
         Column("latency_s", &Row::latency, "s", "Time from start_s to end_s; 0 for an attack."),
         Column("outcome", &Row::outcome, "",
             "ok, mismatch, timeout or undeliverable. For an attack, accepted or refused."),
         Column("keygen_s", &Row::keygen, "s",
-            "Stage: generating the key pair, in SSCP also at the broker."),
+            "Part of the latency spent generating key pairs (with SSCP, also at the broker)."),
         Column("crypto_s", &Row::crypto, "s",
-            "Stage: encrypting and decrypting, in SSCP also at the broker."),
+            "Part of the latency spent encrypting and decrypting (with SSCP, also at the broker)."),
         Column("network_s", &Row::network, "s",
-            "Stage: messages in transit, including waits in connections and for an answer that "
-            "never arrives."),
-        Column("broker_s", &Row::broker, "s", "Stage: the broker's queue and processing."),
+            "Part of the latency spent in transit, including time queued in connections and time "
+            "waiting for an answer that never arrives."),
+        Column("broker_s", &Row::broker, "s", "Part of the latency spent in the broker's queue and "
+                                              "processing."),
         Column("device_s", &Row::device, "s",
-            "Stage: the devices' queues and the rest of their processing."),
+            "Part of the latency spent in the devices' queues and other processing."),
         Column("replies", &Row::replies, "", "Number of answers to a verification."),
         Column("mismatches", &Row::mismatches, "",
             "Number of answers that reported a different key, plus one if the sender's "
             "verification strategy found a difference itself."),
         Column("bytes", &Row::bytes, "B",
-            "The operation's MQTT packets to and from the broker; with TLS, its TLS records. If "
-            "the broker announces several keys together, those bytes count toward the registration "
-            "of the first key."),
+            "Bytes of the operation's MQTT packets (or TLS records) to and from the broker. An "
+            "announcement of several keys counts toward the first key's registration."),
     });
     // clang-format on
     return table;
@@ -251,16 +253,16 @@ MessageRow::Describe()
         "receivers read them.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("sent_s", &Row::sent, "s", "When the message was written to the connection."),
-        Column("received_s", &Row::received, "s", "When it had arrived completely."),
+        Column("received_s", &Row::received, "s", "When the message had arrived completely."),
         Column("from", &Row::from, "", "The sender."),
         Column("to", &Row::to, "", "The receiver."),
         Column("topic", &Row::topic, "", "MQTT topic."),
         Column("message", &Row::message, "",
-            "Type of the message, such as register, keys or verify. Those of SSCP begin with "
-            "topic-."),
+            "Type of the message, such as register, keys or verify. SSCP's message types begin "
+            "with topic-."),
         Column("exchange", &Row::exchange, "",
-            "Identifies a verification together with the data sent after it: device1#2 is the "
-            "second exchange of device 1."),
+            "ID of an exchange, which is a key verification and the data sent after it: device1#2 "
+            "is the second exchange of device 1."),
         Column("detail", &Row::detail, "",
             "Depends on the message type: the key's owner, the topic, the recipient of data, or "
             "the responding device and its answer (Check or Error)."),

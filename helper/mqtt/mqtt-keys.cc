@@ -25,11 +25,13 @@ DescribeMqtt()
     section.keys = {
         Own("mqtt.profile", Form::TEXT, "none",
             "Broker profile, which gives the broker's processing costs: the name of a measured "
-            "profile (mosquitto), or a file. none: mqtt.packetCost and the other cost keys apply.")
+            "profile (mosquitto), or a file. With none, mqtt.packetCost and the other cost keys "
+            "apply.")
             .As(Shape::PROFILE),
         Own("mqtt.bridgedBrokers", Form::COUNT, "0",
             "Number of additional brokers, named broker1, broker2 … Each is bridged to the main "
-            "broker for all topics, and clients are assigned to them round-robin.").FromZero()
+            "broker for all topics. Clients are assigned round-robin to the "
+            "additional brokers.").FromZero()
             .UpTo(1000),
         Attribute("mqtt.packetCost", "MqttBroker", "PacketCost").OnlyWith({noProfile}),
         Attribute("mqtt.deliveryCost", "MqttBroker", "DeliveryCost").OnlyWith({noProfile}),
@@ -52,8 +54,9 @@ DescribeMqtt()
         Own("mqtt.mosquitto", Form::CHOICE, "2.0.11",
             "The mosquitto release that the broker emulates. Before 2.0.13, each acknowledgement "
             "releases up to mqtt.maxInflightMessages more messages, regardless of how many are in "
-            "flight, and in-flight messages also count as queued. Before 2.0.21, the broker checks "
-            "for keep-alive timeouts only every 6 s.").WithChoices({"2.0.11", "2.0.12", "2.0.13",
+            "flight, and in-flight messages count toward the queue limit. Before 2.0.21, the "
+            "broker checks for keep-alive timeouts only every "
+            "6 s.").WithChoices({"2.0.11", "2.0.12", "2.0.13",
             "2.0.14", "2.0.15", "2.0.16", "2.0.17", "2.0.18", "2.0.19", "2.0.20", "2.0.21",
             "2.0.22"}),
         Attribute("mqtt.redispatchShared", "MqttBroker", "RedispatchShared"),
@@ -94,8 +97,9 @@ DescribeMqtt()
             {"cause", "The reason."}}},
         {"message-dropped",
             "A broker or bridge dropped a message because its queue was full. The first ten drops "
-            "for each recipient have a row each, and a final row counts the rest. The event also "
-            "reports QoS 0 messages that a client or bridge dropped while it was disconnected.", {
+            "for each recipient have a row each, and a final row counts the remaining drops. The "
+            "event also reports QoS 0 messages that a client or bridge dropped while it was "
+            "disconnected.", {
             {"peer",
                 "The recipient whose queue was full. Empty for messages dropped "
                 "while disconnected."},

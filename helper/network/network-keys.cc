@@ -24,9 +24,9 @@ DescribeNetwork()
     // clang-format off
     section.keys = {
         Own("network.fidelity", Form::CHOICE, "packet",
-            "Level of detail of the network simulation. packet (packet level) simulates every "
-            "packet. message (message level) simulates each message as one transfer, which is "
-            "several times faster.").WithChoices({"packet", "message"}),
+            "Level of network detail. packet (packet level) simulates every packet. message "
+            "(message level) simulates each message as one transfer, which is several "
+            "times faster.").WithChoices({"packet", "message"}),
         Own("network.transport", Form::CHOICE, "tcp",
             "Transport protocol of the connections: plain TCP, or TLS over TCP.")
             .WithChoices({"tcp", "tls"}),
@@ -76,9 +76,8 @@ DescribeNetwork()
         Attribute("network.link.rate", "NetworkTopology", "LinkRate"),
         Attribute("network.link.delay", "NetworkTopology", "LinkDelay"),
         Own("network.link.delayCost", Form::TIME, "0s",
-            "Some testbeds emulate the link delay with a program on the node's own host. This key "
-            "is that program's CPU time per packet, on a core of speed 1. 0: there is no such "
-            "program."),
+            "CPU time per packet (at core speed 1) of a link delay emulator, which some testbeds "
+            "run on the node's own host. 0: no emulator."),
         Attribute("network.link.loss", "NetworkTopology", "LinkLoss"),
         Attribute("network.link.queue", "NetworkTopology", "LinkQueue"),
         Attribute("network.trunk.rate", "NetworkTopology", "TrunkRate"),
@@ -95,14 +94,14 @@ DescribeNetwork()
         Attribute("network.tcp.dataRetries", "TcpTransport", "DataRetries"),
         Structure("network.links", Shape::LIST,
             "a list of links such as [{ nodes: device*, profile: wifi }]",
-            "Overrides the link settings of selected nodes. If several entries match a node, later "
-            "entries override earlier ones."),
+            "Overrides the link settings of selected nodes. Later entries override earlier ones."),
         Structure("network.links[].nodes", Shape::NODES, globs,
-            "Names, globs or roles of the nodes. The role of a programmed device is its group.")
+            "Names, globs or roles of the nodes. For a node of the section devices, the role is "
+            "its group's name.")
             .Required(),
         Own("network.links[].profile", Form::TEXT, "",
-            "Link profile, as in network.link.profile. It replaces all link settings of these "
-            "nodes; none gives them a wired link.").As(Shape::PROFILE),
+            "Link profile, as in network.link.profile. The profile replaces all link settings of "
+            "these nodes. The value none selects a wired link.").As(Shape::PROFILE),
         Own("network.links[].downRate", Form::RATE, "",
             "Downlink data rate, toward these nodes. Default: the same as rate."),
         Attribute("network.links[].jitter", "Radio", "Jitter").Optional(),
@@ -125,8 +124,8 @@ DescribeNetwork()
             "Hosts (machines) that the nodes run on. An entry that is named after a role, such as "
             "device or broker, applies to all nodes with that role."),
         Structure("hosts.*.nodes", Shape::NODES, globs,
-            "Names or globs of the nodes on this host. If the host is named after a role, it runs "
-            "the nodes with that role instead.").Optional(),
+            "Names or globs of the nodes on this host. A host that is named after a role, such as "
+            "broker, instead runs the nodes with that role.").Optional(),
         Own("hosts.*.profile", Form::TEXT, "",
             "Crypto profile of the host. Default: crypto.profile.").As(Shape::PROFILE),
         Attribute("hosts.*.cores", "Host", "Cores"),
@@ -136,8 +135,8 @@ DescribeNetwork()
             "own machine."),
         Own("hosts.*.scheduling", Form::CHOICE, "",
             "CPU scheduling policy. fifo: tasks run in order of arrival. fair: processes get equal "
-            "shares of the cores. Default: fair for a ledger's clients, peers and orderers, and "
-            "for hosts that list their nodes in a scenario with a ledger; otherwise fifo.")
+            "shares of the cores. The default is fifo. In a scenario with a ledger, it is fair for "
+            "the ledger's clients, peers and orderers, and for hosts that set the key nodes.")
             .WithChoices({"fifo", "fair"}),
         Structure("hosts.*.disk", Shape::MAP, "a map",
             "The host's disk. Only the nodes of a ledger use it.").Optional(),
@@ -146,18 +145,19 @@ DescribeNetwork()
         Attribute("hosts.*.disk.writeBandwidth", "Disk", "WriteBandwidth").Optional(),
         Attribute("hosts.*.disk.readBandwidth", "Disk", "ReadBandwidth").Optional(),
         Structure("hosts.*.power", Shape::MAP, "a map",
-            "Power consumption of the host. It overrides the figures in the host's profile.")
+            "Power consumption of the host. These values override the host's profile.")
             .Optional(),
         Own("hosts.*.power.idle", Form::TEXT, "",
             "Power when all cores are idle, such as 11mW (uW, mW, W, kW)."),
         Own("hosts.*.power.busy", Form::TEXT, "",
             "Power when all of the host's cores are busy. Default: each busy core adds the power "
-            "given in the profile."),
+            "given in the host's profile."),
         Structure("hosts.*.background", Shape::MAP, "a map",
-            "Constant background load of the host, in addition to the simulated load. It only "
-            "affects resources.csv.").Optional(),
+            "Constant background load of the host. It is added to the values in resources.csv, and "
+            "has no other effect.").Optional(),
         Own("hosts.*.background.memory", Form::SIZE, "",
-            "Memory used by the operating system and by the programs when they start. Default: 0."),
+            "Baseline memory use of the operating system and the newly started programs. Default: "
+            "0."),
         Own("hosts.*.background.sending", Form::RATE, "",
             "Data rate at which the host sends metrics and logs. Default: 0."),
         Own("hosts.*.background.writing", Form::RATE, "",
@@ -203,11 +203,11 @@ HandshakeRow::Describe()
             "Time from start_s until the broker accepted the client, including TCP's handshake. "
             "Empty if the kind is failed."),
         Column("rx_bytes", &Row::received, "B",
-            "TLS records that the broker received, including session tickets. Empty if the kind "
-            "is failed."),
+            "Bytes of the TLS records that the broker received, including session tickets. Empty "
+            "if the kind is failed."),
         Column("tx_bytes", &Row::sent, "B",
-            "TLS records that the broker sent, including session tickets. Empty if the kind is "
-            "failed."),
+            "Bytes of the TLS records that the broker sent, including session tickets. Empty if "
+            "the kind is failed."),
         Column("attempts", &Row::attempts, "",
             "The client's connection attempts since its previous row."),
     });

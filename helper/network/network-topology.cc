@@ -47,8 +47,9 @@ NetworkTopology::GetTypeId()
                           MakeUintegerAccessor(&NetworkTopology::m_linkQueue),
                           MakeUintegerChecker<uint32_t>(1))
             .AddAttribute("TrunkRate",
-                          "Data rate of a trunk. Trunks are the links between switches, and the "
-                          "links of MQTT brokers, gateways and the subscribers of traffic.",
+                          "Data rate of a trunk. Trunks connect switches to each other. They also "
+                          "connect MQTT brokers, gateways and the nodes of traffic.subscribers to "
+                          "their switch.",
                           DataRateValue(DataRate("10Gbps")),
                           MakeDataRateAccessor(&NetworkTopology::m_trunkRate),
                           MakeDataRateChecker())

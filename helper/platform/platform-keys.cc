@@ -31,26 +31,25 @@ DescribePlatform()
         Own("platform.startSpread", Form::TIME, "1s",
             "Each provider (a device that offers services) starts to register after a random "
             "delay, drawn uniformly between 0 and this value. The delay starts when the chaincode "
-            "can be invoked and all nodes have enrolled. Cameras start to publish after a delay "
-            "from the same range, measured from the start of the run."),
+            "can be invoked and all nodes have enrolled. Each camera starts to publish at a random "
+            "time in the same range, measured from the start of the run."),
         Own("platform.patience", Form::TIME, "60s",
             "Inactivity timeout during startup. If no further provider registers for this long, "
             "applications start without the missing providers. If no further node enrolls for this "
             "long, applications send no requests at all, unless all missing nodes have crashed.")
             .AtLeast(MilliSeconds(1)),
         Own("platform.enroll", Form::FLAG, "true",
-            "true: at the start of the run, devices and applications enroll with their "
-            "organization's certificate authority (ca1, ca2 …) to get their identities. false: "
-            "they have their identities from the start."),
+            "true: devices and applications first enroll with their organization's certificate "
+            "authority (ca1, ca2 …). false: their identities are preinstalled."),
         Attribute("platform.orderReads", "PlatformSdk", "OrderReads"),
         Own("platform.gateways.count", Form::COUNT, "0",
-            "Number of MQTT gateways, which access the ledger on behalf of devices and "
-            "applications. The devices and applications reach the gateways through an MQTT broker.")
+            "Number of MQTT gateways. Devices and applications send calls through a broker to "
+            "these gateways, which access the ledger for them.")
             .FromZero().UpTo(1000),
         Own("platform.gateways.protocol", Form::CHOICE, "mqtt",
-            "Protocol between the gateways and their nodes: plain MQTT messages (mqtt), or the "
-            "protocol of the section keyVerification (mtp or sscp). With mtp or sscp, the gateways "
-            "and their nodes take part in key verification as additional devices.")
+            "Protocol between the MQTT gateways and their clients: plain MQTT messages (mqtt), or "
+            "the protocol of the section keyVerification (mtp or sscp). With mtp or sscp, the "
+            "gateways and their clients take part in key verification as additional devices.")
             .WithChoices({"mqtt", "mtp", "sscp"}).OnlyWith({hasGateways}),
         Attribute("platform.gateways.qos", "GatewayLink", "Qos").OnlyWith({hasGateways}),
         Attribute("platform.gateways.batchSize", "PlatformGateway", "BatchSize")
@@ -60,8 +59,8 @@ DescribePlatform()
             .OnlyWith({{"platform.gateways.batchSize", "1", true}}),
         Own("platform.gateways.maxCalls", Form::COUNT, "0",
             "Maximum number of concurrent ledger calls per gateway; additional messages are queued "
-            "at the gateway. A service request counts as two calls. 0: the limit is 80 % of "
-            "fabric.limits.gatewayService, divided among the gateways that use the same peer.")
+            "at the gateway. A service request counts as two calls. 0: the gateways that use the "
+            "same peer share 80 % of fabric.limits.gatewayService.")
             .FromZero().UpTo(1'000'000),
         Structure("platform.gateways.topics", Shape::RULES, "a rule, or a list of them",
             "A rule, or a list of rules, for forwarding messages from ordinary publishers, such as "
@@ -73,8 +72,8 @@ DescribePlatform()
         Own("platform.gateways.topics[].service", Form::TEXT, "",
             "Name of the service that receives each message as a request."),
         Own("platform.gateways.topics[].operation", Form::TEXT, "",
-            "Alternative to service: an operation of workload.operations, which is invoked with "
-            "each message as ${argument:payload}."),
+            "Alternative to service: an entry of workload.operations that is invoked for each "
+            "message. ${argument:payload} stands for the message."),
         Structure("platform.providers", Shape::GROUPS, "a group of nodes, or a list of them",
             "A group of devices that offer services, or a list of groups. The devices are named "
             "provider1, provider2 …"),
@@ -104,15 +103,15 @@ DescribePlatform()
             "and before responding. Default: none."),
         Own("platform.providers[].storage", Form::CHOICE, "none",
             "Storage server that runs on the device. The device's services grant access to this "
-            "server. streaming: the server of storage.streaming. none: there is no such server, "
-            "and a request takes computeTime and actTime.")
+            "server. streaming: the video server configured in storage.streaming. none: no server; "
+            "handling a request takes computeTime plus actTime.")
             .WithChoices({"none", "streaming"}),
         Own("platform.providers[].leavesAfter", Form::TIME, "0s",
             "Time at which the devices deregister, measured from when applications start to send "
             "requests. 0: never."),
         Own("platform.providers[].useGateway", Form::FLAG, "true",
-            "Whether the devices access the ledger through an MQTT gateway, if the scenario has "
-            "any."),
+            "Whether the devices access the ledger through an MQTT gateway "
+            "(see platform.gateways)."),
         Structure("platform.applications", Shape::GROUPS, "a group of nodes, or a list of them",
             "A group of applications that request services, or a list of groups. The applications "
             "are named application1, application2 …"),
@@ -131,14 +130,14 @@ DescribePlatform()
             .UpTo(10'000'000),
         Own("platform.applications[].data", Form::CHOICE, "ledger",
             "Where a request's argument is stored: in the request on the ledger, or off-chain in "
-            "the object store (objects) or message queue (queue) of the section storage. With "
-            "off-chain data, the request contains only a reference to the data and a proof of its "
-            "integrity.").WithChoices({"ledger", "objects", "queue"}),
+            "the object store (objects) or message queue (queue) of the section storage. For "
+            "off-chain data, the request contains only a reference and an "
+            "integrity proof.").WithChoices({"ledger", "objects", "queue"}),
         Own("platform.applications[].sealed", Form::FLAG, "false",
-            "Whether off-chain data is encrypted for the device that receives the request."),
+            "Whether a request's off-chain data is encrypted for the receiving device."),
         Own("platform.applications[].useGateway", Form::FLAG, "true",
-            "Whether the applications access the ledger through an MQTT gateway, if the scenario "
-            "has any."),
+            "Whether the applications access the ledger through an MQTT gateway (see "
+            "platform.gateways)."),
         Attribute("platform.applications[].responseTimeout", "ServiceApplication",
             "ResponseTimeout"),
         Attribute("platform.applications[].refreshInterval", "ServiceApplication",
@@ -222,8 +221,7 @@ RequestRow::Describe()
         Column("run", &Row::run, "", "Number of the run."),
         Column("id", &Row::id, "", "UUID of the request."),
         Column("application", &Row::application, "",
-            "The requester: an application, a gateway, or a device that requests another "
-            "service."),
+            "The requesting application, gateway or device."),
         Column("provider", &Row::provider, "",
             "The device that was asked. Empty if there was none."),
         Column("service", &Row::service, "", "Name of the service. Empty if no device was asked."),
@@ -244,9 +242,9 @@ RequestRow::Describe()
         Column("request_ordered_s", &Row::requestOrdered, "s",
             "When the orderers had agreed on the request's block."),
         Column("request_committed_s", &Row::requestCommitted, "s",
-            "When the first peer had committed that block."),
+            "When the first peer committed the request's block."),
         Column("request_notified_s", &Row::requestNotified, "s",
-            "When the device received the event."),
+            "When the device received the request's chaincode event."),
         Column("request_fetched_s", &Row::requestFetched, "s",
             "When the device had read the request from the ledger."),
         Column("retrieved_s", &Row::retrieved, "s",
@@ -259,12 +257,12 @@ RequestRow::Describe()
         Column("response_ordered_s", &Row::responseOrdered, "s",
             "When the orderers had agreed on the response's block."),
         Column("response_committed_s", &Row::responseCommitted, "s",
-            "When the first peer had committed that block."),
+            "When the first peer committed the response's block."),
         Column("response_notified_s", &Row::responseNotified, "s",
-            "When the application received the event."),
+            "When the application received the response's chaincode event."),
         Column("response_fetched_s", &Row::responseFetched, "s",
             "When the application, or its gateway, had read the response."),
-        Column("delivered_s", &Row::delivered, "s", "When the application had the response."),
+        Column("delivered_s", &Row::delivered, "s", "When the response reached the application."),
         Column("latency_s", &Row::latency, "s",
             "Time from start_s until the request ended, whatever its outcome."),
         Column("outcome", &Row::outcome, "",
@@ -273,7 +271,7 @@ RequestRow::Describe()
             "arrived) or failed (a transaction failed, or the requester crashed)."),
         OrNumber(Column("code", &Row::code, "",
             "The device's status, Fabric's code for the failed transaction, RESPONSE_NOT_FOUND or "
-            "CRASHED. If the column contains only device statuses, Python reads it as numbers.")),
+            "CRASHED. Python reads the column as numbers if it contains only device statuses.")),
     });
     // clang-format on
     return table;

@@ -66,7 +66,7 @@ DescribeFaultSchedule()
             Form::TEXT,
             "",
             "Plug-in that injects crashes and link failures, in addition to those in faults. The "
-            "plug-in starts at the same moment as a fault with at: 0s. Short form: `faultSchedule: "
+            "plug-in starts when a fault with at: 0s would. Short form: `faultSchedule: "
             "plant:storm`.")
             .OrOwn(OWN_FAULT_SCHEDULES.kind),
         OwnParameters("faultSchedule.parameters", "the program"),

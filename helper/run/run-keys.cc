@@ -36,7 +36,7 @@ DescribeResults()
     section.faults = {
         {"crash", Target::EVERY_NODE, "a node of the scenario", {"until"},
             "All programs on the node stop immediately, as with SIGKILL, and keep only their state "
-            "on disk. They restart at the time until."},
+            "on disk. The field until sets when they restart."},
         {"restart", Target::EVERY_NODE, "a node of the scenario", {},
             "The programs of a crashed node restart. If the node is running, its programs crash "
             "first."},
@@ -58,7 +58,8 @@ DescribeResults()
             "The run stopped waiting after a timeout or limit. The column detail says what it was "
             "waiting for."},
         {"log",
-            "A device program, or a script that runs the simulation, logged the text in detail."},
+            "A device program, or a script that runs the simulation, logged a message. The column "
+            "detail contains the text."},
     };
     // clang-format on
     section.tables = {EventRow::Describe(), ResourceRow::Describe(), LoadRow::Describe()};
@@ -77,7 +78,7 @@ ResourceRow::Describe()
         "consecutive samples in which all servers were idle share a row, so weight rows by "
         "their duration.", {
         Column("run", &Row::run, "", "Number of the run."),
-        Column("time_s", &Row::time, "s", "End of the time that the row covers."),
+        Column("time_s", &Row::time, "s", "End of the sampling interval."),
         Column("host", &Row::host, "", "Host that the node runs on."),
         Column("node", &Row::node, "", "Name of the node or process."),
         Column("role", &Row::role, "",
@@ -87,10 +88,11 @@ ResourceRow::Describe()
             "CPU utilization of the host, from 0 to 1, including everything else that runs on "
             "it."),
         Column("rx_bytes", &Row::received, "B",
-            "Received on the node's links, including link headers."),
-        Column("tx_bytes", &Row::sent, "B", "Sent on the node's links, including link headers."),
-        Column("disk_write_bytes", &Row::written, "B", "Written to disk by the node itself."),
-        Column("disk_read_bytes", &Row::read, "B", "Read from disk by the node itself."),
+            "Bytes received on the node's links, including link headers."),
+        Column("tx_bytes", &Row::sent, "B", "Bytes sent on the node's links, including link "
+                                            "headers."),
+        Column("disk_write_bytes", &Row::written, "B", "Bytes that the node itself wrote to disk."),
+        Column("disk_read_bytes", &Row::read, "B", "Bytes that the node itself read from disk."),
         Column("memory_bytes", &Row::memory, "B",
             "Memory in use at time_s: public keys, ledger, world state, queued messages and "
             "connection buffers."),
@@ -98,19 +100,19 @@ ResourceRow::Describe()
             "CPU time of the node's own processes. Empty if it has none."),
         Column("idle_j", &Row::idle, "J",
             "Energy at the host's idle power, including while a program is down. Empty if that "
-            "power is not known for the host."),
+            "power is unknown."),
         Column("busy_j", &Row::busy, "J",
             "Additional energy of busy cores. On a shared host, busy_j and idle_j are divided "
-            "equally among the nodes. Empty if that power is not known for the host."),
+            "equally among the nodes. Empty if that power is unknown."),
         Column("radio_j", &Row::radio, "J",
-            "Energy of the radio, computed from the link profile. Without a link profile, it is "
-            "computed from the host's energy per byte, and excludes listening. Empty if neither is "
-            "known."),
+            "Energy of the radio, computed from the link profile. Without a link profile, the "
+            "value is computed from the host's energy per byte, and excludes listening. Empty if "
+            "neither is known."),
         Column("energy_j", &Row::energy, "J",
             "Sum of idle_j, busy_j and radio_j. Empty unless idle_j and busy_j are known."),
         Column("measured_s", &Row::measured, "s",
-            "Duration of the row, excluding time in which the run only waited for a timeout. Rows "
-            "with 0 are excluded from means."),
+            "Length of the sampling interval, excluding time in which the run only waited for a "
+            "timeout. Means ignore rows in which this length is 0."),
     });
     // clang-format on
     return table;
@@ -128,16 +130,17 @@ LoadRow::Describe()
         Column("begin_s", &Row::begin, "s", "Start of the sample."),
         Column("time_s", &Row::time, "s", "End of the sample."),
         Column("kind", &Row::kind, "",
-            "The resource: cpu (all cores of a host, averaged), thread (a program's busiest "
-            "thread on a multicore host), disk, sending or receiving (the directions of a node's "
-            "link), trunk (one direction of a link between switches), inbox (packets that a "
-            "broker has not read yet) or outbox (QoS 1 and 2 messages queued at a broker because "
-            "a connected client's in-flight window is full). With CouchDB also couchdb (its share "
-            "of a host's cores) and commit (a peer validates and commits one block at a time)."),
+            "The resource: cpu (all cores of a host, averaged), thread (a program's busiest thread "
+            "on a multicore host), disk, sending or receiving (the directions of a node's link), "
+            "trunk (one direction of a link between switches), inbox (packets that a broker has "
+            "not read yet) or outbox (QoS 1 and 2 messages queued at a broker because a connected "
+            "client's in-flight window is full). CouchDB adds two kinds: couchdb (its share of a "
+            "host's cores) and commit (a peer's validation and commit of blocks, one at a time)."),
         Column("role", &Row::role, "", "Role of the nodes."),
         Column("node", &Row::node, "",
             "The busiest node during the sample. Empty if none was busy."),
-        Column("busy", &Row::busy, "", "Utilization of that node's resource, from 0 to 1."),
+        Column("busy", &Row::busy, "", "Utilization of the resource at the busiest node, from 0 to "
+                                       "1."),
         Column("queue", &Row::queue, "",
             "The node with the longest queueing delay at time_s. Empty if nothing waited."),
         Column("wait_s", &Row::wait, "s",

@@ -150,7 +150,9 @@ ListArrivalKeys(const std::string& groups, const std::string& what)
         Own(groups + "[].times",
             Form::TEXT,
             "",
-            "A file with the times of the " + what + " in seconds, one per line (recorded).")
+            "A file with the times of the " + what +
+                " in seconds, one per line (arrivals: "
+                "recorded).")
             .As(Shape::FILE),
         OwnParameters(groups + "[].parameters", "the arrival process plug-in"),
     };

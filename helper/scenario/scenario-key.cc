@@ -71,7 +71,7 @@ ScenarioKey::OfParameters(std::string_view name, const std::string& part)
     return OfStructure(name,
                        ScenarioShape::FREE,
                        "a map of parameters such as { period: 10s }",
-                       "Parameters of " + part + ", by name. You can sweep each of them.")
+                       "Parameters of " + part + ", by name. Each can be swept.")
         .Optional();
 }
 

@@ -35,19 +35,18 @@ DescribeServe()
     using namespace keytable;
     SectionDescription section{"serve", {}};
     const auto node = "Simulated node from which the real programs' connections start: guest1, "
-                      "guest2 … It uses network.link, unless an entry of network.links overrides "
-                      "that.";
+                      "guest2 … network.link and network.links configure this node's link.";
     // clang-format off
     section.keys = {
         Structure("serve.mqtt", Shape::RULES, "a list of ports such as [{ node: guest1 }]",
-            "Ports through which real MQTT clients reach a broker, in the same order as the port "
-            "numbers of --mqtt. Default: one entry per port number, at the nodes guest1, guest2 …"),
+            "Ports through which real MQTT clients reach a broker, in the order given to --mqtt. "
+            "Default: one entry per port number, at the nodes guest1, guest2 …"),
         Own("serve.mqtt[].node", Form::TEXT, "guest1", node),
         Own("serve.mqtt[].broker", Form::TEXT, "broker",
             "Broker that the port leads to. A glob opens one port per matching broker."),
         Structure("serve.fabric", Shape::RULES, "a list of ports such as [{ peer: peer1.org1 }]",
-            "Ports through which real Fabric SDKs reach a peer and its gateway, in the same order "
-            "as the port numbers of --fabric. Default: one port per peer, at the node guest1."),
+            "Ports through which real Fabric SDKs reach a peer and its gateway, in the order given "
+            "to --fabric. Default: one port per peer, at the node guest1."),
         Own("serve.fabric[].node", Form::TEXT, "guest1", node),
         Own("serve.fabric[].peer", Form::TEXT, "peer*",
             "Peer that the port leads to. A glob opens one port per matching peer."),
@@ -58,8 +57,8 @@ DescribeServe()
             "Simulated time for which the ports stay open. Default: until Ctrl-C or timeLimit.")
             .Optional(),
         Own("serve.warmUp", Form::TIME, "0s",
-            "Warm-up time that is simulated at full speed before the ports open. With a ledger, it "
-            "is measured from when the chaincode can be invoked."),
+            "Time that is simulated at full speed before the ports open. With a ledger, this time "
+            "starts once the chaincode can be invoked."),
         Own("serve.maxLag", Form::TIME, "50ms",
             "Maximum lag of the simulation behind wall-clock time. A greater lag causes a warning "
             "and the event lag-exceeded.")
@@ -70,19 +69,19 @@ DescribeServe()
             .UpTo(100'000),
         Own("serve.maxMemory", Form::SIZE, "2GB",
             "Maximum growth of the simulator's memory while the ports are open. Above this limit, "
-            "it aborts connections of real programs and refuses new ones."),
+            "the simulator aborts connections of real programs and refuses new ones."),
         Own("serve.maxRecording", Form::SIZE, "1GB",
             "Maximum size of the recording. At this size, recording stops and the ports stay open; "
             "a replay ends at that point."),
         Own("serve.recording", Form::TEXT, "",
-            "File with the recorded input of real programs. The command serve writes the file and "
-            "sets this key, and the command run replays it.").As(Shape::FILE),
+            "File with the recorded input of real programs. iot-ledger serve writes the file and "
+            "sets this key; iot-ledger run replays the file.").As(Shape::FILE),
     };
     section.events = {
-        {"connection-limit", "Real connections beyond a limit were closed."},
+        {"connection-limit", "Connections of real programs were closed at a connection limit."},
         {"lag-exceeded", "The simulation fell behind wall-clock time by more than serve.maxLag."},
         {"memory-limit",
-            "Real connections were aborted, because the program's memory grew too much."},
+            "Real connections were aborted, because the simulator's memory grew too much."},
     };
     // clang-format on
     section.tables = {GuestRow::Describe()};
@@ -141,8 +140,9 @@ GuestRow::Describe()
         Column("opened_s", &Row::opened, "s", "When the connection was opened."),
         Column("ended_s", &Row::ended, "s", "When it ended."),
         Column("end", &Row::end, "",
-            "How it ended: closed (by the program), closed-by-simulation, refused, timed-out, "
-            "crashed (the guest node), broken-off (at a limit) or open (at the end of the run)."),
+            "How the connection ended: closed (by the program), closed-by-simulation, refused, "
+            "timed-out, crashed (the guest node), broken-off (at a limit) or open (at the end of "
+            "the run)."),
         Column("from_program_bytes", &Row::fromProgram, "B", "Sent by the real program."),
         Column("to_program_bytes", &Row::toProgram, "B", "Sent to the real program."),
     });

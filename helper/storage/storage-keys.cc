@@ -50,8 +50,8 @@ DescribeObjectStore()
             "servers.")
             .UpTo(1000),
         Own("storage.objects.pinTime", Form::TIME, "0s",
-            "How long an application's node pins the data that it has added. After that, the data "
-            "can be garbage-collected. 0: the data stays pinned.")
+            "How long the data that an application adds to the object store stays pinned (safe "
+            "from garbage collection). 0: the data stays pinned.")
             .OnlyWith({{"storage.objects.enableGc", "true"}}),
         Attribute("storage.objects.blockSize", "ObjectStoreNode", "BlockSize").InBytes(),
         Attribute("storage.objects.enableGc", "ObjectStoreNode", "EnableGc"),
@@ -86,21 +86,22 @@ DescribeQueue()
         Attribute("storage.queue.minInsyncReplicas", "QueueBroker", "MinInsyncReplicas"),
         Own("storage.queue.readers", Form::COUNT, "0",
             "Number of additional nodes, named reader1, reader2 …, that read all topics as one "
-            "consumer group. They share the partitions, and take over those of a reader that times "
-            "out.").FromZero().UpTo(1000),
+            "consumer group. If a reader times out, the others take over "
+            "its partitions.").FromZero().UpTo(1000),
         Attribute("storage.queue.sessionTimeout", "QueueConsumer", "SessionTimeout")
             .AtLeast(Seconds(6)), // Kafka 3.9, group.min.session.timeout.ms
     };
     section.events = {
         {"fenced", "The queue's controller has not heard from this broker for too long."},
-        {"unfenced", "The fenced broker is back."},
+        {"unfenced", "The queue's controller heard from the fenced broker again."},
         {"partition-leader", "The broker was elected leader of a partition."},
         {"partition-offline",
-            "No in-sync replica of a partition is alive. The node is the controller."},
+            "No in-sync replica of a partition is alive. The column node names the controller."},
         {"log-truncated", "The broker discarded records that the new leader does not have.", {
             {"count", "Number of records."}}},
         {"rebalanced",
-            "The consumer was assigned partitions. A device's first assignment is omitted.", {
+            "The consumer was assigned partitions. A device's first assignment produces "
+            "no event.", {
             {"count", "Number of partitions."}}},
         {"records-lost",
             "At the end of the run: acknowledged records that are missing from the partition "
@@ -158,8 +159,8 @@ DescribeStreaming()
         {"replay-token",
             "The application started to play streams with the tokens of other viewers."},
         {"token-stolen",
-            "The attacker used a viewer's access token before the viewer did. detail names the "
-            "stream."},
+            "The attacker used a viewer's access token before the viewer did. The column detail "
+            "names the stream."},
     };
     // clang-format on
     section.tables = {StreamRow::Describe()};
@@ -178,7 +179,7 @@ StreamRow::Describe()
         Column("viewer", &Row::viewer, "", "The viewer's node."),
         Column("stream", &Row::stream, "", "Name of the stream."),
         Column("start_s", &Row::start, "s", "When the viewer requested the stream."),
-        Column("token_s", &Row::token, "s", "When it received the response with the token."),
+        Column("token_s", &Row::token, "s", "When the viewer received its access token."),
         Column("connected_s", &Row::connected, "s", "When the server accepted the token."),
         Column("shown_s", &Row::shown, "s",
             "When the player had buffered enough and showed the first frame."),

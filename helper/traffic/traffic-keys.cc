@@ -28,12 +28,12 @@ DescribeTraffic()
         Own("traffic.patience", Form::TIME, "300s",
             "Inactivity timeout. If no further client connects for this long after startSpread, "
             "publishing starts without the missing clients. If no message arrives for this long "
-            "after publishing has ended, the run ends without the missing messages. Note that a "
-            "client's reconnect delay can reach 120 s.").AtLeast(MilliSeconds(1)),
+            "after publishing has ended, the run ends without the missing messages. A client's "
+            "reconnect delay can reach 120 s.").AtLeast(MilliSeconds(1)),
         Structure("traffic.subscribers", Shape::GROUPS, "a group of nodes, or a list of them",
             "A group of subscribers, or a list of groups. The nodes are named subscriber1, "
-            "subscriber2 … Like the broker, they use network.trunk as their link. Default: one "
-            "node that subscribes to all topics."),
+            "subscriber2 … network.trunk configures their links. Default: one node that subscribes "
+            "to all topics."),
         Own("traffic.subscribers[].count", Form::COUNT, "1",
             "Number of nodes in the group.").UpTo(100'000),
         Structure("traffic.subscribers[].topics", Shape::TEXTS,
@@ -57,9 +57,9 @@ DescribeTraffic()
             {"count", "Number of messages."},
             {"cause", "The cause, as in balance.csv."}}},
         {"telemetry-heard",
-            "At the end of the run, for each outage: the recovery time, until messages from all "
-            "affected publishers arrived again. The column node names the first node of "
-            "the outage.", {
+            "Written at the end of the run for each outage. Gives the recovery time: how long it "
+            "took until messages from all affected publishers arrived again. The column node names "
+            "the first node of the outage.", {
             {"seconds",
                 "Recovery time from the end of the outage, rounded to milliseconds. Empty if some "
                 "publishers never recovered."}}},
@@ -97,7 +97,7 @@ TelemetryRow::Describe()
         Column("bytes", &Row::bytes, "B", "Size of the payload."),
         Column("sent_s", &Row::sent, "s", "When the message was published."),
         Column("received_s", &Row::received, "s",
-            "When it first arrived. Empty unless the outcome is ok."),
+            "When the message first arrived. Empty unless the outcome is ok."),
         Column("latency_s", &Row::latency, "s",
             "Time from sent_s to received_s. Empty unless the outcome is ok."),
         Column("outcome", &Row::outcome, "", "ok, lost or in-flight (at the end of the run)."),
@@ -107,8 +107,8 @@ TelemetryRow::Describe()
             "in-flight window, and for TCP retransmissions."),
         Column("in_broker_s", &Row::inBroker, "s",
             "Second stage: until a broker writes the message to the subscriber's connection for "
-            "the last time. Includes forwarding over bridges, time in the subscriber's queue, and "
-            "waits for the broker's CPU, for an offline subscriber and for the PUBREL of QoS 2."),
+            "the last time. Includes bridge forwarding and the subscriber's queue. Also includes "
+            "waiting for the broker's CPU, an offline subscriber or a QoS 2 PUBREL."),
         Column("to_subscriber_s", &Row::toSubscriber, "s",
             "Third stage: until the subscriber's application receives the message. At QoS 2, "
             "includes the round trip until the broker's PUBREL arrives."),

@@ -40,16 +40,16 @@ DescribeWorkload()
             "Maximum number of client identities. If there are more clients, the identities are "
             "assigned round-robin. Default with a Caliper file or module: 1.").UpTo(MOST_CLIENTS),
         Own("workload.connections", Form::CHOICE, "lasting",
-            "How clients connect to their gateways. lasting: each client keeps a persistent "
-            "connection, as a Go application does. caliper: each client reconnects for every "
-            "round, as Caliper's workers do, and uses the fixed HTTP/2 flow-control windows of "
-            "Node.js. Default with a Caliper file or module: caliper.")
+            "Connections to the gateway peers. lasting: each client keeps a persistent connection, "
+            "as a Go application does. caliper: each client reconnects for every round, as "
+            "Caliper's workers do, and uses the fixed HTTP/2 flow-control windows of Node.js. "
+            "Default with a Caliper file or module: caliper.")
             .WithChoices({"lasting", "caliper"}),
         Own("workload.sdk", Form::CHOICE, "fabric-gateway",
             "Fabric SDK that the clients use. With fabric-gateway, a peer's gateway service "
             "contacts the endorsers and orderers. With the older fabric-network, the client "
-            "contacts them itself, and learns of commits from a block stream from each peer of its "
-            "organization.")
+            "contacts them itself. To detect commits, that client streams blocks from each peer of "
+            "its organization.")
             .WithChoices({"fabric-gateway", "fabric-network"}),
         Attribute("workload.eventStrategy", "FabricDirectClient", "EventStrategy")
             .WithChoices({"msp_all", "msp_any", "network_all", "network_any"})
@@ -86,10 +86,10 @@ DescribeWorkload()
         Own("workload.rounds[].label", Form::TEXT, "",
             "Unique name of the round in the results."),
         Own("workload.rounds[].description", Form::TEXT, "",
-            "A comment for readers of the scenario. It has no effect."),
+            "A comment, which has no effect."),
         Own("workload.rounds[].operation", Form::TEXT, "",
-            "Operation that the round's transactions invoke. Name an operation that is predefined "
-            "for the chaincode, or an entry of workload.operations."),
+            "Operation that the round's transactions invoke: a predefined operation of the "
+            "chaincode, or an entry of workload.operations."),
         Structure("workload.rounds[].operations", Shape::OWN,
             "operations with their weights, instead of one operation",
             "Alternative to operation: a random mix of operations, each with its weight."),
@@ -123,21 +123,21 @@ DescribeWorkload()
             "Path of a Caliper benchmark file. The file's workers and rounds replace those of the "
             "section workload.").NotSwept(),
         Own("workload.workspace", Form::TEXT, "",
-            "Caliper's workspace: the folder in which workload modules run. Their paths are "
-            "relative to this folder. Default: the scenario's folder.").As(Shape::FILE).NotSwept(),
+            "Caliper's workspace: the working directory of workload modules, and the base of their "
+            "paths. Default: the scenario's folder.").As(Shape::FILE).NotSwept(),
         Structure("workload.network", Shape::OWN, "a file, or its contents",
-            "Path of a Caliper network file, or its contents. It names the channels, contracts and "
-            "identities that workload modules use, and gives the defaults of fabric.organizations, "
-            "fabric.channel and fabric.channels.").Optional().NotSwept(),
+            "Path of a Caliper network file, or its contents. The file names the channels, "
+            "contracts and identities that workload modules use. It also sets the defaults of "
+            "fabric.organizations, fabric.channel and fabric.channels.").Optional().NotSwept(),
         Own("workload.moduleTimeout", Form::TIME, "60s",
             "Wall-clock timeout: the run fails if a workload module computes for this long without "
             "a pause.").AtLeast(MilliSeconds(100)).Optional(),
         Structure("workload.modules", Shape::OWN, "a map",
-            "Descriptions that replace workload modules of the Caliper benchmark file, keyed by "
-            "the module's path. A described module is not run, so it needs no Node.js. A "
-            "description is an operation name, a map, or a list of maps. A map has operation or "
-            "operations, and optionally when (the round arguments for which it applies), readOnly, "
-            "txPerTurn and prepare (a round that runs first)."),
+            "Replacements for Caliper workload modules, keyed by the module's path. A replaced "
+            "module is not run, so it needs no Node.js. A replacement is an operation name, a map, "
+            "or a list of maps. Each map needs the field operation or operations. Its optional "
+            "fields are readOnly, txPerTurn, prepare (a round that runs first) and when (the round "
+            "arguments to which the map applies)."),
         Structure("workload.operations", Shape::NAMED, "a map of operations by name",
             "Operations that rounds can invoke, in addition to the chaincode's predefined "
             "operations."),
@@ -160,8 +160,8 @@ DescribeWorkload()
             "one of these organizations. Default: the organizations that the endorsement policy "
             "requires.").Optional(),
         Own("workload.operations.*.chaincode", Form::TEXT, "",
-            "Name of the chaincode that the operation calls, such as one of fabric.chaincodes. "
-            "Default: that of fabric.chaincode."),
+            "Name of the chaincode that the operation calls (see fabric.chaincodes). Default: the "
+            "chaincode set by fabric.chaincode."),
     };
     // clang-format on
     section.tables = {CaliperRow::Describe()};

@@ -44,7 +44,7 @@ def add(command: argparse.ArgumentParser, has_benchconfig: bool = False) -> None
                             "workspace's caliper.yaml, or the only Fabric network file in networks/)")
     if has_benchconfig:
         group.add_argument("--caliper-benchconfig", metavar="FILE", type=to_path,
-                           help="benchmark file; if you also give a scenario, the scenario describes the network")
+                           help="benchmark file; a scenario, if given, describes the network")
         for flag in IMPLIED:
             group.add_argument(flag, action="store_true", help=argparse.SUPPRESS)
     command.set_defaults(program=command.prog)

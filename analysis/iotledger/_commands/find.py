@@ -30,10 +30,10 @@ def add_parser(commands: Commands) -> None:
                       "success, throughput, link, disk, memory, and any quantity of summary.csv")
     find.add_argument("--from", metavar="VALUE", dest="start", help="the first value to try (default: the scenario's)")
     find.add_argument("--least", action="store_const", const=True,
-                      help="search for the minimum (default where a higher value helps: link rates, cores …)")
+                      help="search for the minimum (the default for capacities, such as link rates and cores)")
     find.add_argument("--greatest", action="store_const", const=False, dest="least", help="search for the maximum")
     find.add_argument("--tries", metavar="N", type=to_count, default=10,
-                      help="maximum number of values to try; the maximum doubles if a value passes its shortened trial "
+                      help="maximum number of values to try; N doubles if a value passes its shortened trial "
                            "but fails in the unmodified scenario (default: 10)")
     find.add_argument("--as-written", action="store_true",
                       help="run every trial with the unmodified scenario, changing only the key; by default, trials "

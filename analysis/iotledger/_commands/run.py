@@ -43,10 +43,10 @@ def add_parser(commands: Commands) -> None:
     run.add_argument("--out", metavar="DIR", type=to_path,
                      help="results folder (default: results/<scenario name>)")
     run.add_argument("--replace", action="store_true",
-                     help="if the folder has results of another scenario, delete them instead of reporting an error; "
+                     help="delete another scenario's results from the folder instead of reporting an error; "
                           "results of the same scenario are kept, and only the missing runs are executed")
     run.add_argument("--keep", action="store_true",
-                     help="keep finished runs from another build of the simulator; otherwise they are repeated, "
+                     help="keep finished runs from another simulator build; by default they are repeated, "
                      "with a warning")
     add_pcap(run)
     run.add_argument("--netanim", action="store_true",

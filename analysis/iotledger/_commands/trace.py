@@ -14,7 +14,7 @@ from .errors import DONE, BadInput, one_line, refuse, unwritable
 
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
-    trace = commands.add_parser("trace", help="repeat a run of a result, and show what one transaction, message or "
+    trace = commands.add_parser("trace", help="repeat a finished run, and show what one transaction, message or "
                                 "operation waited for")
     trace.add_argument("folder", metavar="RESULTS", type=to_path, help="the folder of a finished result")
     which = trace.add_mutually_exclusive_group()
@@ -22,9 +22,9 @@ def add_parser(commands: Commands) -> None:
                        help="trace the slowest successful transaction, message or operation (the default)")
     which.add_argument("--id", metavar="TABLE:NUMBER",
                        help="trace this row of a result table, counted from 0, such as transactions:17")
-    trace.add_argument("--table", metavar="NAME", help="take the slowest row of this table, such as telemetry")
-    trace.add_argument("--point", metavar="N", type=to_count, help="take the slowest row of this point of a sweep")
-    trace.add_argument("--run", metavar="N", type=to_count, help="take the slowest row of this repetition")
+    trace.add_argument("--table", metavar="NAME", help="trace the slowest row of this table, such as telemetry")
+    trace.add_argument("--point", metavar="N", type=to_count, help="trace the slowest row of this point of a sweep")
+    trace.add_argument("--run", metavar="N", type=to_count, help="trace the slowest row of this repetition")
     trace.add_argument("--out", metavar="DIR", type=to_path,
                        help="folder for the page, the SVG and the JSON (default: RESULTS/traces)")
     trace.set_defaults(command=execute)
