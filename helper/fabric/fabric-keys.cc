@@ -394,7 +394,7 @@ TransactionRow::Describe()
         Column("end_s", &Row::ended, "s", "When the transaction ended."),
         Column("latency_s", &Row::latency, "s", "Time from submit_s to end_s."),
         Column("block", &Row::block, "",
-            "Number of the transaction's block. Empty if committed_s is empty."),
+            "Number of the transaction's block in its channel. Empty if committed_s is empty."),
         Column("code", &Row::code, "",
             "VALID or another TxValidationCode for a write, OK for a read, or the gRPC status of "
             "the call that failed."),

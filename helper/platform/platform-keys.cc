@@ -111,7 +111,7 @@ DescribePlatform()
             "requests. 0: never."),
         Own("platform.providers[].useGateway", Form::FLAG, "true",
             "Whether the devices access the ledger through an MQTT gateway "
-            "(see platform.gateways)."),
+            "(if platform.gateways defines any)."),
         Structure("platform.applications", Shape::GROUPS, "a group of nodes, or a list of them",
             "A group of applications that request services, or a list of groups. The applications "
             "are named application1, application2 …"),
@@ -136,8 +136,8 @@ DescribePlatform()
         Own("platform.applications[].sealed", Form::FLAG, "false",
             "Whether a request's off-chain data is encrypted for the receiving device."),
         Own("platform.applications[].useGateway", Form::FLAG, "true",
-            "Whether the applications access the ledger through an MQTT gateway (see "
-            "platform.gateways)."),
+            "Whether the applications access the ledger through an MQTT gateway (if "
+            "platform.gateways defines any)."),
         Attribute("platform.applications[].responseTimeout", "ServiceApplication",
             "ResponseTimeout"),
         Attribute("platform.applications[].refreshInterval", "ServiceApplication",
