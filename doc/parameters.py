@@ -76,8 +76,9 @@ def table() -> str:
 def faults() -> list[str]:
     """Returns the lines of the table of all faults."""
     lines = ["", "Faults", "------", "",
-             "Every ``type`` of an entry of ``faults``, with the fields that it has besides ``at``. A scenario has the faults",
-             "of its sections. `faults.rst <faults.rst>`_ says what each program keeps and loses.", "",
+             "The table lists each fault ``type`` and the fields that it accepts in addition to ``at``. Some types are",
+             "available only if the scenario contains the section in the column *needs*. `Faults <faults.rst>`__",
+             "describes what each program loses in a crash.", "",
              ".. list-table::", "   :header-rows: 1", "", "   * - type"]
     lines += [f"     - {head}" for head in ("needs", "node", "fields", "what happens")]
     for row in _core.faults():

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import argparse
 from pathlib import Path
-from typing import NoReturn, TypeAlias
+from typing import Any, NoReturn, TypeAlias
 
 from .._base import places
 from .errors import BAD_INPUT
@@ -25,7 +25,8 @@ Commands: TypeAlias = "argparse._SubParsersAction[Parser]"
 
 def add_scenario(command: argparse.ArgumentParser, has_jobs: bool = True, is_optional: bool = False) -> None:
     """The arguments of commands that run a scenario."""
-    command.add_argument("scenario", metavar="SCENARIO.yaml", type=to_scenario, nargs="?" if is_optional else None,
+    count: dict[str, Any] = {"nargs": "?"} if is_optional else {}
+    command.add_argument("scenario", metavar="SCENARIO.yaml", type=to_scenario, **count,
                          help="a file, or the name of a bundled scenario, such as quickstart")
     command.add_argument("--set", metavar="KEY=VALUE", action="append", default=[], dest="settings",
                          help="override a key of the scenario, such as keyVerification.devices=50 or "

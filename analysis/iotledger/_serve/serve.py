@@ -70,7 +70,7 @@ class Wishes:
 
     def check(self) -> None:
         """Refuses what is not on loopback, before any socket is made. @throws ValueError"""
-        for name, addresses in {**self.addresses, "broker": [self.broker] if self.broker else []}.items():
+        for name, addresses in (*self.addresses.items(), ("broker", (self.broker,) if self.broker else ())):
             for address in addresses:
                 if not address.is_loopback and not self.allows_remote:
                     raise ValueError(f"--{name}: expected an address on loopback such as {LOOPBACK}, or {ALLOW}, "

@@ -36,7 +36,7 @@ READS = {
     "Query": ['{"selector":{"Owner":"o1"}}'],
     "QueryScan": ['{"selector":{"ID":{"$gte":"k000010","$lt":"k000020"}}}'],
 }
-OPERATIONS = {
+OPERATIONS: dict[str, dict[str, Any]] = {
     "CreateAsset": {"function": "CreateAsset", "arguments": ["asset${number}", "blue", "5", "${client}", "300"]},
     **{name: {"function": next(own for own in ("Fill", "Get", "Range", "Query") if name.startswith(own)),
               "arguments": arguments, "readOnly": name != "Fill"} for name, arguments in READS.items()},

@@ -64,7 +64,7 @@ def make_scenario() -> dict[str, Any]:
 def compare(transactions: Sequence[dict[str, Any]]) -> list[Finding]:
     """The code and the size of each call. @param transactions rows of transactions.csv"""
     findings = []
-    for call, row in zip(read_calls(), sorted(transactions, key=lambda row: row["submit_s"]), strict=True):
+    for call, row in zip(read_calls(), sorted(transactions, key=lambda row: float(row["submit_s"])), strict=True):
         item = f"step {call['step']}, {call['case']}: {call['function']} {call['arguments']}"
         endorsers = ("named " if call["named"] else "the gateway chose ") + call["endorsers"]
         error = 100 * (row["envelope_bytes"] / int(call["envelope_bytes"]) - 1)
