@@ -350,7 +350,7 @@ def test_a_workspace_runs_with_one_command(tmp_path):
                    "--caliper-flow-only-test", "--set", "workload.maxTxNumber=10", "--set", "workload.maxTxDuration=1s")
 
     assert done.returncode == 0, done.stderr
-    assert "as Caliper reports them" in done.stdout
+    assert "in Caliper's format" in done.stdout
     result = il.Result(tmp_path / "results" / "assets")
     assert result.caliper["Name"].tolist() == ["create", "transfer"]
     assert result.caliper["Succ"][0] == 10

@@ -314,4 +314,4 @@ def test_a_run_with_both_has_the_sections_and_quantities_of_both(tmp_path, capsy
     both = pandas.read_csv(ledger / "summary.csv")["quantity"]
     assert set(both) == {*alone[0], *alone[1]} - {"broker.cpu"}  # of another resources.csv
     said = capsys.readouterr().out
-    assert "latency by operation" in said and "rounds, as Caliper reports them" in said
+    assert "latency by operation" in said and "rounds, in Caliper's format" in said

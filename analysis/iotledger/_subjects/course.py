@@ -46,7 +46,8 @@ def over_time(tables: Tables, activity: Activity, letters: int = WHOLE_PAGE) -> 
             {"range": [0, float(top)], "title": title(f"{noun} per second")}, faults[point],
             letters if is_one else A_THIRD)
     runs = name_first_run(tables, tables.rows(activity)) if is_one else (
-        f"Run {tables.first_run[1]} of {'each point' if len(courses) == len(tables.points) else 'the first points'}. ")
+        f"Run {tables.first_run[1]} of "
+        f"{'each sweep point' if len(courses) == len(tables.points) else 'the first sweep points'}. ")
     yield Section(
         f"{title_of(noun)} over time", f"{runs}Completions per second{'' if 'failed' in ends else '; none failed'}. "
         f"{'Dashed lines mark faults. ' * any(faults.values())}{tables.tell_clock()}".strip(),

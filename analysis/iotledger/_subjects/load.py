@@ -59,13 +59,15 @@ class Load(Subject):
                  for point, own in found.items()]
         drawn = sorted(sorted(found, key=lambda point: -found[point][0].busy)[:len(figures.CURVE_COLOURS)])
         labels = {point: tables.labels(pd.DataFrame({"point": drawn}))[point] or "run 1" for point in drawn}
+        which = " of each sweep point" if len(drawn) == len(found) else " of the busiest sweep points"
         yield Section(
             "Bottlenecks",
-            "Utilization of the busiest core, link and disk, and the longest queueing delay. Each utilization is from "
-            "the workload phase in which it was highest. Warm-up and pauses are excluded. "
+            "Utilization of the busiest core, link and disk, and the longest queueing delay. Utilization is measured "
+            "separately for each kind of traffic, such as a workload round, and the highest value is shown. "
+            "Warm-up and pauses are excluded. "
             f"A resource with at least {percent(FULL)} "
             f"utilization is a bottleneck. The plots show the first run"
-            f"{'' if len(found) == 1 else ' of each point' if len(drawn) == len(found) else ' of the busiest points'}. "
+            f"{which * (len(found) != 1)}. "
             f"{tables.tell_clock()}".strip(),
             dict(_over_time(tables, labels)),
             list(zip(labels.values(), figures.CURVE_COLOURS)) if len(drawn) > 1 else [],

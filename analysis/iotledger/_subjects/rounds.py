@@ -79,6 +79,6 @@ def _title(tables: Tables) -> str:
     """What the numbers are of."""
     repetitions = tables.caliper["run"].nunique()
     if repetitions < 2:
-        return "rounds, as Caliper reports them"
-    return (f"rounds, as Caliper reports them: totals and extremes of {repetitions} repetitions; "
+        return "simulated rounds, in Caliper's format"
+    return (f"simulated rounds, in Caliper's format: totals and extremes of {repetitions} repetitions; "
             "rates and average latency are means ± 95 % confidence interval (CI)")
