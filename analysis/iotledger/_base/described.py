@@ -59,7 +59,7 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
             "fields": "until",
             "help": (
                 "All programs on the node stop immediately, as with SIGKILL, and keep only their state on disk. "
-                "They restart at the time until."),
+                "The field until sets when they restart."),
         },
     },
     "restart": {
@@ -110,8 +110,8 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
             "node": "an orderer or leader",
             "fields": "until",
             "help": (
-                "An administrator removes an orderer from the consenters of all channels, and adds it again at "
-                "the time until."),
+                "An administrator removes an orderer from the consenters of all channels. The field until sets "
+                "when the orderer is added again."),
         },
     },
     "replay": {
@@ -268,7 +268,8 @@ TABLES: dict[str, dict[str, Any]] = {
                 "key and for an unbounded range."),
             "changed_in": (
                 "text", "",
-                "same-block if the read was still valid at the start of the block, otherwise earlier-block."),
+                "Where the conflicting write was: same-block if the read was still valid at the start of the "
+                "block, otherwise earlier-block."),
             "collection": (
                 "text", "",
                 "Private data collection of the key. Empty for the public state. Blocks contain only the hash of "
@@ -342,18 +343,18 @@ TABLES: dict[str, dict[str, Any]] = {
             "namespace": (
                 "text", "",
                 "The chaincode that owns the key. Empty if the difference is in a status, an event or a response."),
-            "collection": ("text", "", "The key's private data collection. Empty for a public key."),
+            "collection": ("text", "", "The key's private data collection. Empty for the public state."),
             "key": (
                 "text", "",
                 "The key, the start of the range or the name of the event, escaped as in conflicts.csv and "
                 "clipped to 200 bytes. A key in a private data collection appears as its hash, unless it is an "
                 "argument of the call."),
             "peer": ("text", "", "The peer that executed the proposal first."),
-            "height": ("integer", "", "Number of blocks in that peer's ledger when it executed the proposal."),
+            "height": ("integer", "", "Number of blocks in the first peer's ledger when it executed the proposal."),
             "value": (
                 "text", "",
-                "The value, version, status or policy on the first peer, or a key that only this peer used. The "
-                "cell shows at most 80 bytes around the first difference, escaped like the column key."),
+                "The differing value, version, status or policy on the first peer, or a key that only this peer "
+                "used. At most 80 bytes around the first difference are shown, escaped as in the column key."),
             "other_peer": ("text", "", "The peer whose result differs."),
             "other_height": ("integer", "", "Number of blocks in the other peer's ledger."),
             "other_value": ("text", "", "The corresponding value on other_peer."),
@@ -408,8 +409,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "ended_s": ("real", "s", "When it ended."),
             "end": (
                 "text", "",
-                "How it ended: closed (by the program), closed-by-simulation, refused, timed-out, crashed (the "
-                "guest node), broken-off (at a limit) or open (at the end of the run)."),
+                "How the connection ended: closed (by the program), closed-by-simulation, refused, timed-out, "
+                "crashed (the guest node), broken-off (at a limit) or open (at the end of the run)."),
             "from_program_bytes": ("integer", "B", "Sent by the real program."),
             "to_program_bytes": ("integer", "B", "Sent to the real program."),
         },
@@ -431,10 +432,12 @@ TABLES: dict[str, dict[str, Any]] = {
                 "kind is failed."),
             "rx_bytes": (
                 "integer", "B",
-                "TLS records that the broker received, including session tickets. Empty if the kind is failed."),
+                "Bytes of the TLS records that the broker received, including session tickets. Empty if the kind "
+                "is failed."),
             "tx_bytes": (
                 "integer", "B",
-                "TLS records that the broker sent, including session tickets. Empty if the kind is failed."),
+                "Bytes of the TLS records that the broker sent, including session tickets. Empty if the kind is "
+                "failed."),
             "attempts": ("integer", "", "The client's connection attempts since its previous row."),
         },
     },
@@ -453,11 +456,11 @@ TABLES: dict[str, dict[str, Any]] = {
                 "multicore host), disk, sending or receiving (the directions of a node's link), trunk (one "
                 "direction of a link between switches), inbox (packets that a broker has not read yet) or outbox "
                 "(QoS 1 and 2 messages queued at a broker because a connected client's in-flight window is full)."
-                " With CouchDB also couchdb (its share of a host's cores) and commit (a peer validates and "
-                "commits one block at a time)."),
+                " CouchDB adds two kinds: couchdb (its share of a host's cores) and commit (a peer's validation "
+                "and commit of blocks, one at a time)."),
             "role": ("text", "", "Role of the nodes."),
             "node": ("text", "", "The busiest node during the sample. Empty if none was busy."),
-            "busy": ("real", "", "Utilization of that node's resource, from 0 to 1."),
+            "busy": ("real", "", "Utilization of the resource at the busiest node, from 0 to 1."),
             "queue": ("text", "", "The node with the longest queueing delay at time_s. Empty if nothing waited."),
             "wait_s": (
                 "real", "s",
@@ -474,17 +477,17 @@ TABLES: dict[str, dict[str, Any]] = {
         "columns": {
             "run": ("integer", "", "Number of the run."),
             "sent_s": ("real", "s", "When the message was written to the connection."),
-            "received_s": ("real", "s", "When it had arrived completely."),
+            "received_s": ("real", "s", "When the message had arrived completely."),
             "from": ("text", "", "The sender."),
             "to": ("text", "", "The receiver."),
             "topic": ("text", "", "MQTT topic."),
             "message": (
                 "text", "",
-                "Type of the message, such as register, keys or verify. Those of SSCP begin with topic-."),
+                "Type of the message, such as register, keys or verify. SSCP's message types begin with topic-."),
             "exchange": (
                 "text", "",
-                "Identifies a verification together with the data sent after it: device1#2 is the second exchange"
-                " of device 1."),
+                "ID of an exchange, which is a key verification and the data sent after it: device1#2 is the "
+                "second exchange of device 1."),
             "detail": (
                 "text", "",
                 "Depends on the message type: the key's owner, the topic, the recipient of data, or the "
@@ -512,19 +515,24 @@ TABLES: dict[str, dict[str, Any]] = {
                 "The device or topic that the operation concerns, or the word all. For an attack, the victim."),
             "devices": (
                 "integer", "",
-                "Number of devices that take part, including the source. For topic-register, the recipients of "
-                "the broadcast."),
+                "Number of devices that take part, including the source. For topic-register, the number of "
+                "devices that receive the broadcast."),
             "start_s": ("real", "s", "When the operation started."),
             "end_s": ("real", "s", "When it ended."),
             "latency_s": ("real", "s", "Time from start_s to end_s; 0 for an attack."),
             "outcome": ("text", "", "ok, mismatch, timeout or undeliverable. For an attack, accepted or refused."),
-            "keygen_s": ("real", "s", "Stage: generating the key pair, in SSCP also at the broker."),
-            "crypto_s": ("real", "s", "Stage: encrypting and decrypting, in SSCP also at the broker."),
+            "keygen_s": (
+                "real", "s",
+                "Part of the latency spent generating key pairs (with SSCP, also at the broker)."),
+            "crypto_s": (
+                "real", "s",
+                "Part of the latency spent encrypting and decrypting (with SSCP, also at the broker)."),
             "network_s": (
                 "real", "s",
-                "Stage: messages in transit, including waits in connections and for an answer that never arrives."),
-            "broker_s": ("real", "s", "Stage: the broker's queue and processing."),
-            "device_s": ("real", "s", "Stage: the devices' queues and the rest of their processing."),
+                "Part of the latency spent in transit, including time queued in connections and time waiting for "
+                "an answer that never arrives."),
+            "broker_s": ("real", "s", "Part of the latency spent in the broker's queue and processing."),
+            "device_s": ("real", "s", "Part of the latency spent in the devices' queues and other processing."),
             "replies": ("integer", "", "Number of answers to a verification."),
             "mismatches": (
                 "integer", "",
@@ -532,8 +540,8 @@ TABLES: dict[str, dict[str, Any]] = {
                 "found a difference itself."),
             "bytes": (
                 "integer", "B",
-                "The operation's MQTT packets to and from the broker; with TLS, its TLS records. If the broker "
-                "announces several keys together, those bytes count toward the registration of the first key."),
+                "Bytes of the operation's MQTT packets (or TLS records) to and from the broker. An announcement "
+                "of several keys counts toward the first key's registration."),
         },
     },
     "publishes": {
@@ -561,7 +569,7 @@ TABLES: dict[str, dict[str, Any]] = {
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
-            "time_s": ("real", "s", "When the peer had the results."),
+            "time_s": ("real", "s", "When the peer received the results."),
             "peer": ("text", "", "The peer that executed the chaincode."),
             "channel": ("text", "", "Channel of the transaction."),
             "chaincode": ("text", "", "The chaincode that sent the query."),
@@ -570,7 +578,7 @@ TABLES: dict[str, dict[str, Any]] = {
             "query": ("text", "", "The query's selector and sort order. Each value is replaced by ?."),
             "index": ("text", "", "Name of the index that CouchDB used. Empty if it used none."),
             "examined": ("integer", "", "Number of documents that CouchDB examined."),
-            "returned": ("integer", "", "Number of documents that it returned."),
+            "returned": ("integer", "", "Number of documents that CouchDB returned."),
             "duration_s": (
                 "real", "s",
                 "Time that the peer waited for the results, including any update of the index."),
@@ -585,9 +593,7 @@ TABLES: dict[str, dict[str, Any]] = {
         "columns": {
             "run": ("integer", "", "Number of the run."),
             "id": ("text", "", "UUID of the request."),
-            "application": (
-                "text", "",
-                "The requester: an application, a gateway, or a device that requests another service."),
+            "application": ("text", "", "The requesting application, gateway or device."),
             "provider": ("text", "", "The device that was asked. Empty if there was none."),
             "service": ("text", "", "Name of the service. Empty if no device was asked."),
             "attempt": ("integer", "", "Number of the attempt, from 1."),
@@ -601,8 +607,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "stored_s": ("real", "s", "When the request's off-chain data, if any, had been stored."),
             "requested_s": ("real", "s", "When the request was endorsed, and submitted for ordering."),
             "request_ordered_s": ("real", "s", "When the orderers had agreed on the request's block."),
-            "request_committed_s": ("real", "s", "When the first peer had committed that block."),
-            "request_notified_s": ("real", "s", "When the device received the event."),
+            "request_committed_s": ("real", "s", "When the first peer committed the request's block."),
+            "request_notified_s": ("real", "s", "When the device received the request's chaincode event."),
             "request_fetched_s": ("real", "s", "When the device had read the request from the ledger."),
             "retrieved_s": ("real", "s", "When the device had fetched and verified the off-chain data."),
             "acted_s": (
@@ -611,10 +617,10 @@ TABLES: dict[str, dict[str, Any]] = {
                 "the wait for that service's response."),
             "responded_s": ("real", "s", "When the response was endorsed, and submitted for ordering."),
             "response_ordered_s": ("real", "s", "When the orderers had agreed on the response's block."),
-            "response_committed_s": ("real", "s", "When the first peer had committed that block."),
-            "response_notified_s": ("real", "s", "When the application received the event."),
+            "response_committed_s": ("real", "s", "When the first peer committed the response's block."),
+            "response_notified_s": ("real", "s", "When the application received the response's chaincode event."),
             "response_fetched_s": ("real", "s", "When the application, or its gateway, had read the response."),
-            "delivered_s": ("real", "s", "When the application had the response."),
+            "delivered_s": ("real", "s", "When the response reached the application."),
             "latency_s": ("real", "s", "Time from start_s until the request ended, whatever its outcome."),
             "outcome": (
                 "text", "",
@@ -623,8 +629,8 @@ TABLES: dict[str, dict[str, Any]] = {
                 "transaction failed, or the requester crashed)."),
             "code": (
                 "text", "",
-                "The device's status, Fabric's code for the failed transaction, RESPONSE_NOT_FOUND or CRASHED. If"
-                " the column contains only device statuses, Python reads it as numbers."),
+                "The device's status, Fabric's code for the failed transaction, RESPONSE_NOT_FOUND or CRASHED. "
+                "Python reads the column as numbers if it contains only device statuses."),
         },
     },
     "resources": {
@@ -635,7 +641,7 @@ TABLES: dict[str, dict[str, Any]] = {
         "join": "by-time",
         "columns": {
             "run": ("integer", "", "Number of the run."),
-            "time_s": ("real", "s", "End of the time that the row covers."),
+            "time_s": ("real", "s", "End of the sampling interval."),
             "host": ("text", "", "Host that the node runs on."),
             "node": ("text", "", "Name of the node or process."),
             "role": (
@@ -645,10 +651,10 @@ TABLES: dict[str, dict[str, Any]] = {
             "cpu_util": (
                 "real", "",
                 "CPU utilization of the host, from 0 to 1, including everything else that runs on it."),
-            "rx_bytes": ("integer", "B", "Received on the node's links, including link headers."),
-            "tx_bytes": ("integer", "B", "Sent on the node's links, including link headers."),
-            "disk_write_bytes": ("integer", "B", "Written to disk by the node itself."),
-            "disk_read_bytes": ("integer", "B", "Read from disk by the node itself."),
+            "rx_bytes": ("integer", "B", "Bytes received on the node's links, including link headers."),
+            "tx_bytes": ("integer", "B", "Bytes sent on the node's links, including link headers."),
+            "disk_write_bytes": ("integer", "B", "Bytes that the node itself wrote to disk."),
+            "disk_read_bytes": ("integer", "B", "Bytes that the node itself read from disk."),
             "memory_bytes": (
                 "integer", "B",
                 "Memory in use at time_s: public keys, ledger, world state, queued messages and connection "
@@ -656,21 +662,21 @@ TABLES: dict[str, dict[str, Any]] = {
             "process_cpu_s": ("real", "s", "CPU time of the node's own processes. Empty if it has none."),
             "idle_j": (
                 "real", "J",
-                "Energy at the host's idle power, including while a program is down. Empty if that power is not "
-                "known for the host."),
+                "Energy at the host's idle power, including while a program is down. Empty if that power is "
+                "unknown."),
             "busy_j": (
                 "real", "J",
                 "Additional energy of busy cores. On a shared host, busy_j and idle_j are divided equally among "
-                "the nodes. Empty if that power is not known for the host."),
+                "the nodes. Empty if that power is unknown."),
             "radio_j": (
                 "real", "J",
-                "Energy of the radio, computed from the link profile. Without a link profile, it is computed from"
-                " the host's energy per byte, and excludes listening. Empty if neither is known."),
+                "Energy of the radio, computed from the link profile. Without a link profile, the value is "
+                "computed from the host's energy per byte, and excludes listening. Empty if neither is known."),
             "energy_j": ("real", "J", "Sum of idle_j, busy_j and radio_j. Empty unless idle_j and busy_j are known."),
             "measured_s": (
                 "real", "s",
-                "Duration of the row, excluding time in which the run only waited for a timeout. Rows with 0 are "
-                "excluded from means."),
+                "Length of the sampling interval, excluding time in which the run only waited for a timeout. "
+                "Means ignore rows in which this length is 0."),
         },
     },
     "streams": {
@@ -681,7 +687,7 @@ TABLES: dict[str, dict[str, Any]] = {
             "viewer": ("text", "", "The viewer's node."),
             "stream": ("text", "", "Name of the stream."),
             "start_s": ("real", "s", "When the viewer requested the stream."),
-            "token_s": ("real", "s", "When it received the response with the token."),
+            "token_s": ("real", "s", "When the viewer received its access token."),
             "connected_s": ("real", "s", "When the server accepted the token."),
             "shown_s": ("real", "s", "When the player had buffered enough and showed the first frame."),
             "end_s": ("real", "s", "When the viewer left or the viewing failed."),
@@ -711,7 +717,7 @@ TABLES: dict[str, dict[str, Any]] = {
             "qos": ("integer", "", "The lower of the publisher's and the subscriber's quality of service."),
             "bytes": ("integer", "B", "Size of the payload."),
             "sent_s": ("real", "s", "When the message was published."),
-            "received_s": ("real", "s", "When it first arrived. Empty unless the outcome is ok."),
+            "received_s": ("real", "s", "When the message first arrived. Empty unless the outcome is ok."),
             "latency_s": ("real", "s", "Time from sent_s to received_s. Empty unless the outcome is ok."),
             "outcome": ("text", "", "ok, lost or in-flight (at the end of the run)."),
             "to_broker_s": (
@@ -722,8 +728,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "in_broker_s": (
                 "real", "s",
                 "Second stage: until a broker writes the message to the subscriber's connection for the last "
-                "time. Includes forwarding over bridges, time in the subscriber's queue, and waits for the "
-                "broker's CPU, for an offline subscriber and for the PUBREL of QoS 2."),
+                "time. Includes bridge forwarding and the subscriber's queue. Also includes waiting for the "
+                "broker's CPU, an offline subscriber or a QoS 2 PUBREL."),
             "to_subscriber_s": (
                 "real", "s",
                 "Third stage: until the subscriber's application receives the message. At QoS 2, includes the "
@@ -758,7 +764,9 @@ TABLES: dict[str, dict[str, Any]] = {
                 "arrive before Submit is acknowledged."),
             "end_s": ("real", "s", "When the transaction ended."),
             "latency_s": ("real", "s", "Time from submit_s to end_s."),
-            "block": ("integer", "", "Number of its block in its channel. Empty if committed_s is empty."),
+            "block": (
+                "integer", "",
+                "Number of the transaction's block in its channel. Empty if committed_s is empty."),
             "code": (
                 "text", "",
                 "VALID or another TxValidationCode for a write, OK for a read, or the gRPC status of the call "
@@ -840,7 +848,7 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {},
     },
     "connection-limit": {
-        "meaning": "Real connections beyond a limit were closed.",
+        "meaning": "Connections of real programs were closed at a connection limit.",
         "fields": {},
     },
     "connection-lost": {
@@ -861,8 +869,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "consenter-added": {
         "meaning": (
-            "The orderer was added to a channel's consenters. The event is written when the administrator "
-            "notices, up to a second later."),
+            "The orderer was added to a channel's consenters. The event is written when the administrator notices"
+            " the change, up to 1 s later."),
         "fields": {
             "channel": "The channel.",
             "count": "Number of consenters now.",
@@ -871,7 +879,7 @@ EVENTS: dict[str, dict[str, Any]] = {
     "consenter-removed": {
         "meaning": (
             "The orderer was removed from a channel's consenters. The event is written when the administrator "
-            "notices, up to a second later."),
+            "notices the change, up to 1 s later."),
         "fields": {
             "channel": "The channel.",
             "count": "Number of consenters now.",
@@ -912,8 +920,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     "failed": {
         "meaning": (
             "Written at the end of a round, once for each code and error message with which transactions failed. "
-            "Error messages that differ only in names and numbers share a row. The node is the first client that "
-            "had the failure."),
+            "Error messages that differ only in names and numbers share a row. The column node names the first "
+            "client with that failure."),
         "fields": {
             "round": "Label of the round.",
             "count": "Number of transactions.",
@@ -996,7 +1004,9 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {},
     },
     "log": {
-        "meaning": "A device program, or a script that runs the simulation, logged the text in detail.",
+        "meaning": (
+            "A device program, or a script that runs the simulation, logged a message. The column detail contains"
+            " the text."),
         "fields": {},
     },
     "log-truncated": {
@@ -1013,14 +1023,14 @@ EVENTS: dict[str, dict[str, Any]] = {
         },
     },
     "memory-limit": {
-        "meaning": "Real connections were aborted, because the program's memory grew too much.",
+        "meaning": "Real connections were aborted, because the simulator's memory grew too much.",
         "fields": {},
     },
     "message-dropped": {
         "meaning": (
             "A broker or bridge dropped a message because its queue was full. The first ten drops for each "
-            "recipient have a row each, and a final row counts the rest. The event also reports QoS 0 messages "
-            "that a client or bridge dropped while it was disconnected."),
+            "recipient have a row each, and a final row counts the remaining drops. The event also reports QoS 0 "
+            "messages that a client or bridge dropped while it was disconnected."),
         "fields": {
             "peer": "The recipient whose queue was full. Empty for messages dropped while disconnected.",
             "count": "Number of messages.",
@@ -1040,7 +1050,7 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {},
     },
     "partition-offline": {
-        "meaning": "No in-sync replica of a partition is alive. The node is the controller.",
+        "meaning": "No in-sync replica of a partition is alive. The column node names the controller.",
         "fields": {},
     },
     "private-data-late": {
@@ -1067,7 +1077,7 @@ EVENTS: dict[str, dict[str, Any]] = {
         },
     },
     "rebalanced": {
-        "meaning": "The consumer was assigned partitions. A device's first assignment is omitted.",
+        "meaning": "The consumer was assigned partitions. A device's first assignment produces no event.",
         "fields": {
             "count": "Number of partitions.",
         },
@@ -1242,8 +1252,9 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "telemetry-heard": {
         "meaning": (
-            "At the end of the run, for each outage: the recovery time, until messages from all affected "
-            "publishers arrived again. The column node names the first node of the outage."),
+            "Written at the end of the run for each outage. Gives the recovery time: how long it took until "
+            "messages from all affected publishers arrived again. The column node names the first node of the "
+            "outage."),
         "fields": {
             "seconds": (
                 "Recovery time from the end of the outage, rounded to milliseconds. Empty if some publishers "
@@ -1260,7 +1271,8 @@ EVENTS: dict[str, dict[str, Any]] = {
         },
     },
     "token-stolen": {
-        "meaning": "The attacker used a viewer's access token before the viewer did. detail names the stream.",
+        "meaning": (
+            "The attacker used a viewer's access token before the viewer did. The column detail names the stream."),
         "fields": {},
     },
     "undeliverable": {
@@ -1268,7 +1280,7 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {},
     },
     "unfenced": {
-        "meaning": "The fenced broker is back.",
+        "meaning": "The queue's controller heard from the fenced broker again.",
         "fields": {},
     },
 }
