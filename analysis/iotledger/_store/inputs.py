@@ -108,7 +108,7 @@ def original_program(mention: Mention, folder: Path, origins: Mapping[str, str],
         return str(original)
     if digest:
         warn(f"{original} has changed since this result was begun, so its copy in {FOLDER}/ runs instead. The copy has "
-             "no hidden files, node_modules, vendor folder or files beside it; to use the original, run your own "
+             "no hidden files, node_modules, vendor folder or files next to it; to use the original, run your own "
              "scenario again")
     return None
 
