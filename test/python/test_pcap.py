@@ -161,7 +161,8 @@ def test_a_recording_of_every_ledger_has_nothing_malformed(path, tmp_path):
     scenario.set("faults", []).set("workload.rounds", [{
         "label": "write", "operation": LEDGER_OPERATIONS[scenario.get("fabric.chaincode")],
         "txNumber": 20, "rateControl": {"type": "closed-loop", "opts": {"slots": 10}}}])
-    result = il.run(scenario, out=tmp_path / "recorded", pcap="peer1.org1")
+    gateway = "peer1.org2" if path.stem == "fabric-private-data" else "peer1.org1"
+    result = il.run(scenario, out=tmp_path / "recorded", pcap=gateway)
     options = [argument for port in (7050, 7051) for argument in ("-d", f"tcp.port=={port},http2")]
     options += ["--disable-protocol", "protobuf"]  # it knows none of these messages
     found, _ = judge(*result.pcap, explained=OF_PACE, options=options)
