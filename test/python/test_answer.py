@@ -401,6 +401,8 @@ def test_a_shipped_ledger_has_the_quantities_that_it_names(path):
         scenario.set(key, value)
     if path.stem == "fabric-raft-failover":
         scenario.set("workload.maxTxNumber", 1000).set("workload.maxTxDuration", "35s")  # until blocks resume
+    if path.stem == "fabric-couchdb":
+        scenario.set("fabric.stateDatabase", "CouchDB")  # LevelDB refuses rich queries
 
     check_shipped([il.run(scenario)])
 
