@@ -11,7 +11,8 @@ if TYPE_CHECKING:
 
 FAULTS = (  # types of faults
     "add-consenter", "alter-data", "compromise", "crash", "expire", "flood", "forge-endorsement", "link-down",
-    "remove-consenter", "replay", "replay-token", "restart", "revoke", "revoked-certificate", "sybil", "tamper-key",
+    "partition", "remove-consenter", "replay", "replay-token", "restart", "revoke", "revoked-certificate", "sybil",
+    "tamper-key",
 )
 
 ATTACKS = (  # those that are attacks
@@ -51,6 +52,15 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
             "help": (
                 "The node's link drops all traffic in both directions. Neither end is notified, so connections "
                 "time out."),
+        },
+    },
+    "partition": {
+        "": {
+            "node": "a node or a site of the scenario",
+            "fields": "until from oneWay",
+            "help": (
+                "The network drops all traffic between these nodes and the others. Each group stays connected "
+                "within itself, and no node is notified."),
         },
     },
     "crash": {
@@ -1045,8 +1055,22 @@ EVENTS: dict[str, dict[str, Any]] = {
             "count": "Number of messages.",
         },
     },
+    "partition": {
+        "meaning": "A partition separated the node's group from other nodes.",
+        "fields": {},
+    },
+    "partition-ended": {
+        "meaning": "The partition of the node's group ended.",
+        "fields": {},
+    },
     "partition-leader": {
         "meaning": "The broker was elected leader of a partition.",
+        "fields": {},
+    },
+    "partition-missed": {
+        "meaning": (
+            "The fault partition did not happen: the run ended first, or the fault had nothing to act on. The "
+            "column detail gives the reason."),
         "fields": {},
     },
     "partition-offline": {
