@@ -101,6 +101,19 @@ ClusterLink::SendConsensus(const std::string& channel,
     return true;
 }
 
+bool
+ClusterLink::DropStaleSubmitStream(const std::string& channel)
+{
+    const auto found = m_streams.find({channel, Kind::SUBMIT});
+    if (found == m_streams.end() || !found->second->GetStream()->HasEnded() ||
+        found->second->GetWaiting() > 0)
+    {
+        return false;
+    }
+    m_streams.erase(found);
+    return true;
+}
+
 void
 ClusterLink::SendSubmit(const std::string& channel,
                         const SharedBytes& envelope,

@@ -52,6 +52,12 @@ class ClusterLink
                        const SharedBytes& raftMessage,
                        const SharedBytes& metadata);
 
+    /// Forgets the stream of envelopes if it broke after it had taken all of them. Nothing reads
+    /// that stream, so only the next envelope discovers this, and fails with EOF.
+    /// Source: Hyperledger Fabric v3.1.4, orderer/common/cluster/rpc.go (SendSubmit).
+    /// @return whether there was such a stream.
+    bool DropStaleSubmitStream(const std::string& channel);
+
     /// @param sequence of the configuration that `envelope` was validated against
     /// @param sent is called when the stream has taken the envelope; never if it ends before
     void SendSubmit(const std::string& channel,

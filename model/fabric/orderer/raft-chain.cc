@@ -375,11 +375,15 @@ RaftChain::Forward(uint64_t leader, const Submission& submission)
                      envelope = submission.envelope,
                      sequence = submission.sequence,
                      answer] {
-            if (const auto link = m_cluster.Find(address))
+            const auto& channel = m_ledger.GetConfig().channel;
+            const auto link = m_cluster.Find(address);
+            if (link && link->DropStaleSubmitStream(channel))
             {
-                link->SendSubmit(m_ledger.GetConfig().channel, envelope, sequence, [answer] {
-                    answer("");
-                });
+                answer("EOF");
+            }
+            else if (link)
+            {
+                link->SendSubmit(channel, envelope, sequence, [answer] { answer(""); });
             }
         }));
 }
