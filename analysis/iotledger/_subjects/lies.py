@@ -37,7 +37,7 @@ class Lie(NamedTuple):
     refused: int  # transactions whose Submit failed, and that no peer has
     unconfirmed: int  # transactions that were committed, but whose clients got an error or gave up
     delay: float  # [s] by which the longest wait for a commit exceeded that before the first fault; 0 if unnoticeable
-    count: int  # of the transactions that were endorsed while it lasted
+    sent: int  # transactions that were endorsed while it lasted
 
     @property
     def verdict(self) -> str:
@@ -48,7 +48,7 @@ class Lie(NamedTuple):
                                         (self.unconfirmed, "committed but unconfirmed")) if count]
         effects += [f"delayed by {'at least' if self.unconfirmed else 'up to'} {human(self.delay, 's')}"] * (
             self.delay > 0)
-        return ", ".join(effects) or (STOPPED if self.count else "no transaction was sent")
+        return ", ".join(effects) or (STOPPED if self.sent else "no transaction was sent")
 
 
 def of_run(tables: Tables, point: int, run: int) -> list[Lie]:
