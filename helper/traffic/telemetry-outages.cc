@@ -6,8 +6,6 @@
 
 #include "telemetry-outages.h"
 
-#include "ns3/network-cuts.h"
-
 #include <algorithm>
 #include <cmath>
 #include <iomanip>
@@ -82,7 +80,7 @@ TelemetryOutages::Record(const NodeOutages& outages, EventLog& events) const
             together[{outage.begin, outage.end, !outage.isCrash}].push_back(place);
         }
     }
-    if (!together.empty() || !NetworkCuts::GetAll().empty())
+    if (!together.empty())
     {
         RecordLosses(events);
     }

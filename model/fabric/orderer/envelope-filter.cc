@@ -59,16 +59,6 @@ EnvelopeVerdict::IsAccepted() const
     return status == fabric::SUCCESS;
 }
 
-void
-EnvelopeVerdict::RefuseIf(std::string error)
-{
-    if (!error.empty())
-    {
-        status = fabric::BAD_REQUEST;
-        info = std::move(error);
-    }
-}
-
 EnvelopeFilter::EnvelopeFilter(const ConfigValidator& config,
                                MspManager& msps,
                                const FabricSigner& signer)
@@ -179,7 +169,7 @@ EnvelopeFilter::CheckConsenters(const SharedBytes& configEnvelope) const
 {
     const auto wanted = GetConsentersOfConfig(configEnvelope);
     const auto& present = m_config.GetConfig().raft.consenters;
-    if (!wanted || m_config.GetConfig().ordererType != "etcdraft")
+    if (!wanted)
     {
         return "";
     }

@@ -8,7 +8,6 @@
 
 #include "ns3/channel-config.h"
 #include "ns3/fabric-signer.h"
-#include "ns3/raft-chain.h"
 #include "ns3/simulator.h"
 
 #include <utility>
@@ -100,7 +99,7 @@ OrdererChannel::GetLedger()
     return m_ledger;
 }
 
-ConsensusChain*
+RaftChain*
 OrdererChannel::GetChain()
 {
     return m_chain.get();
@@ -109,9 +108,7 @@ OrdererChannel::GetChain()
 bool
 OrdererChannel::IsConsenter(uint64_t last) const
 {
-    const auto& config = m_ledger.GetConfig();
-    const auto& name = m_context.environment.name;
-    return last >= m_files.joinedAt && (config.raft.Has(name) || config.bft.FindId(name) != 0);
+    return last >= m_files.joinedAt && m_ledger.GetConfig().raft.Has(m_context.environment.name);
 }
 
 void
@@ -120,15 +117,10 @@ OrdererChannel::BecomeConsenter()
     if (!m_chain)
     {
         m_puller.reset();
-        m_chain = MakeChain();
+        m_chain =
+            std::make_unique<RaftChain>(m_context, m_cluster, m_observer, m_ledger, m_files.log);
         m_chain->Start();
     }
-}
-
-std::unique_ptr<ConsensusChain>
-OrdererChannel::MakeChain()
-{
-    return std::make_unique<RaftChain>(m_context, m_cluster, m_observer, m_ledger, m_files.log);
 }
 
 void
@@ -138,10 +130,6 @@ OrdererChannel::Follow()
     const bool isBehind = m_ledger.GetLast().GetNumber() < m_files.joinedAt;
     for (const auto& consenter :
          isBehind ? m_files.joinedFrom : m_ledger.GetConfig().raft.consenters)
-    {
-        sources.push_back(consenter.address);
-    }
-    for (const auto& consenter : m_ledger.GetConfig().bft.consenters)
     {
         sources.push_back(consenter.address);
     }
@@ -168,9 +156,7 @@ OrdererChannel::FollowBlock(const OrderedBlock& block, std::function<void()> nex
     const auto number = block.GetNumber();
     const bool joins = IsConsenter(number);
     m_ledger.Write(block,
-                   m_ledger.GetConfig().IsBft()
-                       ? std::nullopt
-                       : std::make_optional(block.GetRaftState().value_or(RaftBlockState())),
+                   block.GetRaftState().value_or(RaftBlockState()),
                    joins ? std::function<void()>([] {}) : std::move(next));
     if (joins)
     {

@@ -90,12 +90,6 @@ OrdererLedger::GetRaftState() const
     return GetLastBlock(m_store).GetRaftState();
 }
 
-uint64_t
-OrdererLedger::GetLastConfig() const
-{
-    return m_lastConfig;
-}
-
 void
 OrdererLedger::ApplyConfig(const OrderedBlock& block)
 {
@@ -109,7 +103,7 @@ OrdererLedger::ApplyConfig(const OrderedBlock& block)
 
 void
 OrdererLedger::Write(const OrderedBlock& block,
-                     const std::optional<RaftBlockState>& state,
+                     const RaftBlockState& state,
                      std::function<void()> taken)
 {
     NS_ASSERT_MSG(!m_waiting, "a block waits already");
@@ -130,12 +124,11 @@ OrdererLedger::Begin(const Work& work)
 {
     m_isBusy = true;
     Time signing;
-    auto block = work.state ? work.block.Sign(work.lastConfig,
-                                              *work.state,
-                                              *m_context.environment.signer,
-                                              DrawNonce(*m_context.random),
-                                              signing)
-                            : work.block;
+    auto block = work.block.Sign(work.lastConfig,
+                                 work.state,
+                                 *m_context.environment.signer,
+                                 DrawNonce(*m_context.random),
+                                 signing);
     const Time cost = m_context.costs->write.Of(block.GetBytes().GetSize()) + signing;
     m_context.environment.process->Submit(cost,
                                           m_life.Bind([this, block = std::move(block)] {
