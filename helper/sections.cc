@@ -107,7 +107,13 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             "fault per entry. A glob such as peer*.org3, a role or the name of a device group "
             "selects all matching nodes to which the fault can apply. If a crash's glob matches "
             "peers or orderers, only those nodes crash. The value leader selects the Raft leader "
-            "at the time of the fault.").As(Shape::NAMES),
+            "at the time of the fault. The name of a site selects all of its nodes.")
+            .As(Shape::NAMES),
+        Own("faults[].from", Form::TEXT, "",
+            "Nodes that a partition separates from those in the field node: names, globs, roles or "
+            "sites. Default: all other nodes.").As(Shape::NAMES).Optional(),
+        Own("faults[].oneWay", Form::FLAG, "false",
+            "Whether a partition drops only the traffic that the nodes in the field node send."),
     };
     // clang-format on
     for (const auto& fault : faults)

@@ -228,9 +228,9 @@ DescribeFabric()
             "Behavior of a compromised orderer. alter: it changes a transaction in the blocks that "
             "it delivers. rehash: like alter, but it recomputes the block's hash. sign: like "
             "rehash, but it signs the block again. withhold: it delivers no blocks. omit: it "
-            "acknowledges transactions but does not "
-            "order them.").WithChoices({"alter", "rehash", "sign", "withhold",
-            "omit"}),
+            "acknowledges transactions but does not order them. equivocate: as the leader, it "
+            "proposes different blocks to different followers; with BFT, it also votes for both.")
+            .WithChoices({"alter", "rehash", "sign", "withhold", "omit", "equivocate"}),
         Own("faults[].forgery", Form::CHOICE, "results",
             "How a client tampers with endorsed transactions (forge-endorsement). results: it adds "
             "a write that nobody endorsed. signature: it signs in an endorser's name with its own "
@@ -249,7 +249,8 @@ DescribeFabric()
             "An administrator adds a previously removed orderer to the consenters of all "
             "channels."},
         {"compromise", Target::ROLES, "an orderer or leader", {"lie", "until"},
-            "An orderer deceives peers or clients. The field lie selects its behavior.", true},
+            "An orderer deceives peers, clients or other orderers. The field lie selects its "
+            "behavior.", true},
         {"expire", Target::ROLES, "a client", {},
             "The certificate of a ledger client expires.", true},
         {"forge-endorsement", Target::ROLES, "a client", {"forgery", "until"},
@@ -265,16 +266,32 @@ DescribeFabric()
     section.events = {
         {"load-began", "The chaincode can now be invoked. The times of faults are measured from "
                        "this event."},
-        {"leader-elected", "This orderer became the Raft leader.", {
+        {"leader-elected", "This orderer became the leader of a Raft term or of a BFT view.", {
             {"channel", "The channel."}}},
+        {"complaint", "A BFT orderer asked for a view change, which replaces the leader.", {
+            {"channel", "The channel."},
+            {"cause", "Why it suspects the leader."}}},
+        {"caught-up", "A BFT orderer fetched blocks that it had missed from other orderers.", {
+            {"channel", "The channel."},
+            {"count", "Number of blocks."}}},
+        {"pool-full",
+            "The request pool of a BFT orderer became full, so further transactions have to "
+            "wait.", {
+            {"channel", "The channel."}}},
+        {"halted", "An orderer stopped ordering a channel, at a point where Fabric panics.", {
+            {"channel", "The channel."},
+            {"cause", "The reason."}}},
+        {"fork", "Two honest orderers wrote different blocks with the same number.", {
+            {"channel", "The channel."},
+            {"peer", "The orderer that wrote its block first."}}},
         {"messages-lost",
             "The Raft leader changed or failed, and messages that it had acknowledged but not yet "
             "ordered were lost.", {
             {"channel", "The channel."},
             {"count", "Number of messages."}}},
         {"commits-resumed",
-            "A block was committed for the first time since the Raft leader crashed. If the leader "
-            "changed without a crash, the event marks the new leader's first block.", {
+            "A block was committed for the first time since the leading orderer crashed. If the "
+            "leader changed without a crash, the event marks the new leader's first block.", {
             {"channel", "The channel."},
             {"seconds",
                 "Time since the crash. Without a crash, the time since the previous block was "
@@ -310,9 +327,10 @@ DescribeFabric()
             {"channel", "The channel."},
             {"count", "Number of write sets."}}},
         {"forked",
-            "A peer committed a block that differs from the one that the orderers agreed on.", {
+            "A peer committed a block that differs from the one that the orderers agreed on. If "
+            "the orderers disagree, the first orderer that has the block is the reference.", {
             {"channel", "The channel."}}},
-        {"compromise", "A compromised orderer started to deceive peers or clients."},
+        {"compromise", "A compromised orderer started to lie."},
         {"compromise-ended", "The compromised orderer behaves correctly again."},
         {"forge-endorsement", "The client started to forge endorsements."},
         {"forge-endorsement-ended", "The client stopped forging endorsements."},
@@ -349,7 +367,8 @@ DescribeFabric()
                       BlockRow::Describe(),
                       ConflictRow::Describe(),
                       DisagreementRow::Describe(),
-                      QueryRow::Describe()};
+                      QueryRow::Describe(),
+                      UnconfirmedRow::Describe()};
     section.brings = {"workload"};
     section.checkParts = [](const ScenarioValue& scenario, const ScenarioParts& parts) {
         if (!NeedsPlatformChaincode(parts) && !scenario.Find("workload") && !parts.Has("devices") &&
@@ -386,8 +405,8 @@ TransactionRow::Describe()
         Column("submit_s", &Row::submitted, "s", "When the client started the transaction."),
         Column("endorsed_s", &Row::endorsed, "s", "When Endorse returned."),
         Column("ordered_s", &Row::ordered, "s",
-            "When Submit was acknowledged. The Raft leader has the transaction, but can still "
-            "lose it."),
+            "When Submit was acknowledged. With Raft, the leader has the transaction, but can "
+            "still lose it. With BFT, a quorum of orderers has it."),
         Column("committed_s", &Row::committed, "s",
             "When CommitStatus returned or, with fabric-network, the commit event arrived. That "
             "event can arrive before Submit is acknowledged."),
@@ -405,6 +424,37 @@ TransactionRow::Describe()
             "Number of attempts: 1, unless the workload sets conflictRetries."),
         Column("attempt_s", &Row::lastAttempt, "s", "When the client started the last attempt."),
         Column("channel", &Row::channel, "", "Channel of the transaction."),
+    });
+    // clang-format on
+    return table;
+}
+
+const ResultTable&
+UnconfirmedRow::Describe()
+{
+    using Row = UnconfirmedRow;
+    // clang-format off
+    static const auto table = DescribeTable("unconfirmed", ResultTable::Join::APPEND,
+        "One row per endorsed transaction whose client received no commit status, with what the "
+        "peers' ledgers contain at the end of the run. The table is written if the scenario has "
+        "faults, or if such a transaction failed before the run ended.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("round", &Row::round, "", "Label of the round, as in transactions.csv."),
+        Column("id", &Row::id, "", "Index of the transaction in the round, from 0."),
+        Column("client", &Row::client, "", "The sender."),
+        Column("channel", &Row::channel, "", "Channel of the transaction."),
+        Column("endorsed_s", &Row::endorsed, "s", "When Endorse returned."),
+        Column("ordered_s", &Row::ordered, "s",
+            "When Submit was acknowledged. Empty if it was not."),
+        Column("end_s", &Row::ended, "s", "When the client stopped waiting."),
+        Column("code", &Row::code, "", "The gRPC status that the client received."),
+        Column("outcome", &Row::outcome, "",
+            "committed: a peer has the transaction. Otherwise pending (the client was still "
+            "waiting when the run ended), lost (Submit was acknowledged) or refused (Submit "
+            "failed)."),
+        Column("block", &Row::block, "", "Number of its block. Empty unless it was committed."),
+        Column("validation", &Row::validation, "",
+            "Its TxValidationCode. Empty unless it was committed."),
     });
     // clang-format on
     return table;

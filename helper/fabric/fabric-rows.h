@@ -41,6 +41,25 @@ struct TransactionRow
     std::string_view channel;
 };
 
+/// A row of unconfirmed.csv. @ingroup iot-ledger
+struct UnconfirmedRow
+{
+    static const ResultTable& Describe(); //!< in fabric-keys.cc
+
+    uint64_t run{0};
+    std::string_view round;
+    uint64_t id{0};
+    std::string_view client;
+    std::string_view channel;
+    TimeCell endorsed;
+    TimeCell ordered;
+    TimeCell ended;
+    std::string_view code;
+    std::string_view outcome;
+    std::optional<uint64_t> block;
+    std::string validation;
+};
+
 /// A row of blocks.csv. @ingroup iot-ledger
 struct BlockRow
 {

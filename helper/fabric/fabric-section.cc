@@ -224,7 +224,9 @@ PrintFaultsByNode(const ScenarioPoint& point, ScenarioValue& printed)
     auto faults = *printed.Find("faults");
     auto& items = faults.items;
     if (std::any_of(items.begin(), items.end(), [](const auto& item) {
-            return !GetField(item, "node").items.empty();
+            // The nodes of a partition form one group, and must stay in one entry.
+            return !GetField(item, "node").items.empty() ||
+                   GetField(item, "type").text == "partition";
         }))
     {
         return;

@@ -36,7 +36,8 @@ const std::map<std::string, std::pair<OrdererLie, const char*>> LIES{
     {"rehash", {OrdererLie::REHASH, "delivers blocks with a changed transaction and its hash"}},
     {"sign", {OrdererLie::SIGN, "delivers blocks with a changed transaction, signed anew"}},
     {"withhold", {OrdererLie::WITHHOLD, "delivers no blocks"}},
-    {"omit", {OrdererLie::OMIT, "acknowledges transactions and does not order them"}}};
+    {"omit", {OrdererLie::OMIT, "acknowledges transactions and does not order them"}},
+    {"equivocate", {OrdererLie::EQUIVOCATE, "proposes or votes for conflicting blocks"}}};
 
 } // namespace
 
@@ -96,6 +97,7 @@ LedgerAttacks::End(const LedgerFault& fault, const std::string& node)
     else if (fault.type == "compromise")
     {
         m_network.FindOrderer(node)->Deceive(OrdererLie::NONE);
+        m_liars.erase(node);
     }
     else
     {
@@ -120,10 +122,15 @@ void
 LedgerAttacks::Compromise(const std::string& orderer, const std::string& name)
 {
     const auto& [lie, detail] = LIES.at(name);
-    if (lie == OrdererLie::SIGN)
+    if (lie == OrdererLie::SIGN || lie == OrdererLie::EQUIVOCATE)
     {
         WatchForks();
     }
+    if (lie == OrdererLie::EQUIVOCATE)
+    {
+        WatchOrderers();
+    }
+    m_liars.insert(orderer);
     m_network.FindOrderer(orderer)->Deceive(lie);
     m_events.Add(orderer, "compromise", detail);
 }
@@ -166,6 +173,49 @@ LedgerAttacks::Compare(const FabricPeer& peer, const std::string& channel, uint6
                          EventFields().Channel(channel));
         }
         return;
+    }
+}
+
+void
+LedgerAttacks::WatchOrderers()
+{
+    if (std::exchange(m_isWatchingOrderers, true))
+    {
+        return;
+    }
+    for (std::size_t i = 0; i < m_network.GetOrderers().size(); ++i)
+    {
+        m_network.GetOrderers()[i]->TraceConnectWithoutContext(
+            "BlockWritten",
+            MakeSink<const std::string&, uint64_t, uint64_t>(
+                m_life.Bind([this, name = m_network.GetParticipants()[i].environment.name](
+                                const std::string& channel,
+                                uint64_t number,
+                                uint64_t) { CompareWritten(name, channel, number); })));
+    }
+}
+
+void
+LedgerAttacks::CompareWritten(const std::string& orderer,
+                              const std::string& channel,
+                              uint64_t number)
+{
+    const auto block =
+        OrderedBlock::Parse(m_network.FindOrderer(orderer)->GetBlock(channel, number));
+    if (!block || m_liars.count(orderer) > 0)
+    {
+        return;
+    }
+    const auto hash = block->GetHash();
+    auto& first =
+        m_written.try_emplace({channel, number}, WrittenBlock{orderer, hash}).first->second;
+    if (first.hash != hash && !std::exchange(first.isForked, true))
+    {
+        m_events.Add(orderer,
+                     "fork",
+                     channel + " block " + std::to_string(number) + " differs from that of " +
+                         first.orderer,
+                     EventFields().Channel(channel).Peer(first.orderer));
     }
 }
 

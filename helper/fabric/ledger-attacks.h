@@ -15,6 +15,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -31,7 +32,8 @@ class EventLog;
  * @brief Turns clients and orderers of a ledger against it, and revokes clients' certificates.
  *
  * The other nodes notice the attacks, and LedgerRecorder writes what they notice. Only a peer that
- * has accepted a forged block cannot know; this class writes the event `forked` for it.
+ * has accepted a forged block cannot know, nor can orderers whose chains differ; this class writes
+ * the events `forked` and `fork` for them.
  */
 class LedgerAttacks
 {
@@ -59,6 +61,17 @@ class LedgerAttacks
     void WatchForks();
     /// Writes `forked` if the last block of @p peer, @p number, is not the one agreed on.
     void Compare(const FabricPeer& peer, const std::string& channel, uint64_t number);
+    void WatchOrderers();
+    /// Writes `fork` if another honest orderer has written a different block @p number.
+    void CompareWritten(const std::string& orderer, const std::string& channel, uint64_t number);
+
+    /// The first copy of a block that an honest orderer has written.
+    struct WrittenBlock
+    {
+        std::string orderer;
+        SharedBytes hash;
+        bool isForked{false}; //!< the event has been written
+    };
 
     FabricNetwork& m_network;
     EventLog& m_events;
@@ -69,6 +82,9 @@ class LedgerAttacks
     std::map<std::string, std::unique_ptr<TransactionReplayer>> m_replayers; //!< by client
     std::vector<std::unique_ptr<ChannelAdministrator>>
         m_administrators; //!< one for each revocation
+    bool m_isWatchingOrderers{false};
+    std::set<std::string> m_liars; //!< orderers that are compromised now
+    std::map<std::pair<std::string, uint64_t>, WrittenBlock> m_written; //!< by channel and number
     Lifeline m_life;
 };
 

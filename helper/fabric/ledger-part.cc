@@ -182,6 +182,10 @@ LedgerPart::Write(const std::string& folder) const
     m_recorder.MakeBlocks().Write(folder + "/blocks.csv");
     m_recorder.GetConflicts().Write(folder + "/conflicts.csv");
     m_recorder.GetDisagreements().MakeTable().Write(folder + "/disagreements.csv");
+    if (!m_network.faults.IsEmpty() || m_recorder.HasUnconfirmedFailures())
+    {
+        m_recorder.MakeUnconfirmed().Write(folder + "/unconfirmed.csv");
+    }
     if (!m_network.scenario.Get<LedgerSettings>().workload.rounds.empty())
     {
         auto report = CaliperReport::MakeTable();

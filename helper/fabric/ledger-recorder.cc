@@ -91,6 +91,12 @@ LedgerRecorder::HandleEnded(const std::string& round,
     {
         m_failures[round].Add(client, result.code, result.error);
     }
+    if (!result.isReadOnly && !result.endorsed.IsStrictlyNegative() &&
+        result.committed.IsStrictlyNegative())
+    {
+        m_unconfirmed.push_back({round, number, client, result});
+        m_unconfirmed.back().result.payload = {};
+    }
 }
 
 void
@@ -200,6 +206,65 @@ LedgerRecorder::MakeBlocks() const
     return table;
 }
 
+bool
+LedgerRecorder::Unconfirmed::IsPending() const
+{
+    return result.error == "the run has ended";
+}
+
+bool
+LedgerRecorder::HasUnconfirmedFailures() const
+{
+    return std::any_of(m_unconfirmed.begin(), m_unconfirmed.end(), [](const auto& transaction) {
+        return !transaction.IsPending();
+    });
+}
+
+CsvTable
+LedgerRecorder::MakeUnconfirmed() const
+{
+    std::map<std::string, std::vector<const FabricLedger*>> ledgers; // by channel
+    for (const auto* peer : m_peers)
+    {
+        for (const auto& channel : peer->GetChannels())
+        {
+            ledgers[channel].push_back(&peer->GetLedger(channel));
+        }
+    }
+    auto table = MakeCsvTable(UnconfirmedRow::Describe());
+    for (const auto& transaction : m_unconfirmed)
+    {
+        const auto& result = transaction.result;
+        UnconfirmedRow row;
+        row.run = m_run;
+        row.round = transaction.round;
+        row.id = transaction.number;
+        row.client = transaction.client;
+        row.channel = result.channel;
+        row.endorsed = result.endorsed;
+        row.ordered = TimeCell::IfReached(result.ordered);
+        row.ended = result.ended;
+        row.code = result.code;
+        row.outcome = transaction.IsPending()               ? "pending"
+                      : result.ordered.IsStrictlyNegative() ? "refused"
+                                                            : "lost";
+        for (const auto* ledger : ledgers[result.channel])
+        {
+            // After a fork, peers may disagree. One valid copy is enough to have an effect.
+            const auto found = ledger->FindTransaction(result.transactionId);
+            if (found && (!row.block || found->code == fabric::VALID))
+            {
+                row.outcome = "committed";
+                row.block = found->block;
+                row.validation = fabric::TxValidationCode_Name(
+                    static_cast<fabric::TxValidationCode>(found->code));
+            }
+        }
+        AddRow(table, row);
+    }
+    return table;
+}
+
 LedgerRecorder::BlockTimes
 LedgerRecorder::GetBlockTimes(const std::string& channel, uint64_t number) const
 {
@@ -237,6 +302,11 @@ LedgerRecorder::WatchOrderer(Ptr<FabricOrderer> orderer, const std::string& name
     orderer->TraceConnectWithoutContext(
         "LeaderElected",
         MakeSink<Text, Text, uint64_t>([this](Text channel, Text leader, uint64_t term) {
+            if (term < m_terms[channel])
+            {
+                return; // a restarted BFT leader believes that it still leads its old view
+            }
+            m_terms[channel] = term;
             m_leaders[channel] = leader;
             m_events.Add(leader,
                          "leader-elected",
@@ -251,6 +321,48 @@ LedgerRecorder::WatchOrderer(Ptr<FabricOrderer> orderer, const std::string& name
                          channel + " " + std::to_string(count) + " acknowledged, not ordered",
                          EventFields().Channel(channel).Count(count));
         }));
+    orderer->TraceConnectWithoutContext(
+        "ConsensusEvent",
+        MakeSink<Text, Text, uint64_t, Text>(
+            [this, name](Text channel, Text event, uint64_t number, Text cause) {
+                RecordConsensusEvent(name, channel, event, number, cause);
+            }));
+}
+
+void
+LedgerRecorder::RecordConsensusEvent(const std::string& orderer,
+                                     const std::string& channel,
+                                     const std::string& event,
+                                     uint64_t number,
+                                     const std::string& cause)
+{
+    const auto text = std::to_string(number);
+    auto fields = EventFields().Channel(channel);
+    if (event == "complaint")
+    {
+        m_events.Add(orderer,
+                     "complaint",
+                     channel + " asks for view " + text + ": " + cause,
+                     fields.Cause(cause));
+    }
+    else if (event == "caught-up")
+    {
+        m_events.Add(orderer,
+                     "caught-up",
+                     channel + " blocks fetched: " + text,
+                     fields.Count(number));
+    }
+    else if (event == "pool-full")
+    {
+        m_events.Add(orderer, "pool-full", channel + " requests in the pool: " + text, fields);
+    }
+    else if (event == "halted")
+    {
+        m_events.Add(orderer,
+                     "halted",
+                     channel + " block " + text + ": " + cause,
+                     fields.Cause(cause));
+    }
 }
 
 void

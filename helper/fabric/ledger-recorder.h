@@ -28,8 +28,8 @@ class EventLog;
 
 /**
  * @ingroup iot-ledger
- * @brief Makes transactions.csv, blocks.csv and conflicts.csv, and writes elections, losses and
- * failures to the event log.
+ * @brief Makes transactions.csv, blocks.csv, conflicts.csv and unconfirmed.csv, and writes
+ * elections, losses and failures to the event log.
  *
  * fabric-keys.cc has the columns. The row of a block says when and why its leader cut it, when the
  * first orderer knew that it was agreed on, and when the first and the last peer had committed it.
@@ -68,6 +68,12 @@ class LedgerRecorder
     const DisagreementRecorder& GetDisagreements() const;
     CsvTable MakeBlocks() const; //!< in order of channel and number
 
+    /// Looks up, in the peers' ledgers as they are now, each endorsed transaction whose client has
+    /// received no commit status.
+    CsvTable MakeUnconfirmed() const;
+    /// @return whether such a transaction has failed for another reason than the end of the run.
+    bool HasUnconfirmedFailures() const;
+
     /// When a block came to be; negative times if it has not.
     struct BlockTimes
     {
@@ -98,6 +104,17 @@ class LedgerRecorder
         uint32_t count{0};
     };
 
+    /// An endorsed transaction that has ended without a commit status.
+    struct Unconfirmed
+    {
+        std::string round;
+        uint64_t number;
+        std::string client;
+        TransactionResult result;
+
+        bool IsPending() const; //!< its client was still waiting when the run ended
+    };
+
     /// Of an orderer that led.
     struct Crash
     {
@@ -113,6 +130,11 @@ class LedgerRecorder
                     const std::string& operation,
                     const TransactionResult& result);
     void WatchOrderer(Ptr<FabricOrderer> orderer, const std::string& name);
+    void RecordConsensusEvent(const std::string& orderer,
+                              const std::string& channel,
+                              const std::string& event,
+                              uint64_t number,
+                              const std::string& cause);
     void WatchPeer(Ptr<FabricPeer> peer, const std::string& name);
     void WatchPrivateData(Ptr<FabricPeer> peer, const std::string& name);
     /// @return the private key with this @p hash, as some peer knows it; or else the hash, as text
@@ -134,6 +156,8 @@ class LedgerRecorder
     std::map<std::pair<std::string, uint64_t>, Block> m_blocks;     //!< by channel and number
     std::map<std::string, std::string> m_leaders; //!< names, by channel: who was elected last
     std::map<std::string, Crash> m_crashes;       //!< by channel: the leader's, until a new block
+    std::map<std::string, uint64_t> m_terms;      //!< by channel: the highest term or view
+    std::vector<Unconfirmed> m_unconfirmed;
 };
 
 } // namespace iotledger

@@ -7,6 +7,8 @@
 #include "node-outages.h"
 
 #include "ns3/fault-schedule.h"
+#include "ns3/names.h"
+#include "ns3/network-cuts.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -55,6 +57,29 @@ GetAbsence(const NodeOutages::Hop& hop)
     }
     return hop.isToBroker ? LossCause::PUBLISHER_NOT_CONNECTED
                           : LossCause::SUBSCRIBER_NOT_SUBSCRIBED;
+}
+
+/// @return the partitions between the ends of @p hop, as outages of a link.
+std::vector<NodeOutages::Outage>
+FindPartitions(const NodeOutages::Hop& hop)
+{
+    std::vector<NodeOutages::Outage> outages;
+    if (NetworkCuts::GetAll().empty())
+    {
+        return outages;
+    }
+    const auto client = Names::Find<Node>(hop.client);
+    const auto broker = Names::Find<Node>(hop.broker);
+    for (const auto& cut : NetworkCuts::GetAll())
+    {
+        if (client && broker &&
+            (cut.Drops(client->GetId(), broker->GetId()) ||
+             cut.Drops(broker->GetId(), client->GetId())))
+        {
+            outages.push_back({false, cut.begin, cut.end});
+        }
+    }
+    return outages;
 }
 
 } // namespace
@@ -113,6 +138,10 @@ NodeOutages::FindObstacle(const Hop& hop, Time time, bool isAbsent) const
             }
         }
     }
+    for (const Outage& outage : FindPartitions(hop))
+    {
+        obstacle = outage.begin <= time && time < outage.end ? LossCause::LINK_DOWN : obstacle;
+    }
     return obstacle;
 }
 
@@ -133,7 +162,9 @@ NodeOutages::FindCause(const Hop& hop, Time entered, bool wasAbsent, bool waits)
     std::pair nearest{true, Time::Max()}; // whether it was before, and how far away
     for (const HopEnd& end : ends)
     {
-        for (const Outage& outage : Get(end.node))
+        auto outages = FindPartitions(hop);
+        outages.insert(outages.begin(), Get(end.node).begin(), Get(end.node).end());
+        for (const Outage& outage : outages)
         {
             const bool isLater = outage.begin >= entered;
             const Time distance = isLater ? outage.begin - entered : entered - outage.end;

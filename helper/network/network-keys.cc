@@ -167,10 +167,16 @@ DescribeNetwork()
         {"link-down", Target::EVERY_NODE, "a node of the scenario", {"until"},
             "The node's link drops all traffic in both directions. Neither end is notified, so "
             "connections time out."},
+        {"partition", Target::EVERY_NODE, "a node or a site of the scenario",
+            {"until", "from", "oneWay"},
+            "The network drops all traffic between these nodes and the others. Each group stays "
+            "connected within itself, and no node is notified."},
     };
     section.events = {
         {"link-down", "The node's link went down."},
         {"link-down-ended", "The node's link is up again."},
+        {"partition", "A partition separated the node's group from other nodes."},
+        {"partition-ended", "The partition of the node's group ended."},
     };
     // clang-format on
     section.tables = {HandshakeRow::Describe()};

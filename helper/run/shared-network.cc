@@ -8,9 +8,11 @@
 
 #include "ns3/access-links.h"
 #include "ns3/energy-meter.h"
+#include "ns3/fault-groups.h"
 #include "ns3/flow-transport.h"
 #include "ns3/mixed-transport.h"
 #include "ns3/names.h"
+#include "ns3/network-cuts.h"
 #include "ns3/network-section.h"
 #include "ns3/node-list.h"
 #include "ns3/partition.h"
@@ -139,6 +141,37 @@ MakeTransport(const ScenarioPoint& scenario, Ptr<FlowNetwork> flows)
     return mixed;
 }
 
+/// @return what carries out `partition`. Faults with the same field `group` share one cut.
+FaultSchedule::Handler
+MakePartitionHandler(SharedNetwork& network)
+{
+    const auto cuts = std::make_shared<std::map<std::string, NetworkCuts::Cut*>>(); // by group
+    const auto begin = [&network, cuts](const NodeFault& fault) {
+        auto*& cut = (*cuts)[fault.fields.at("group")];
+        if (!cut)
+        {
+            cut = &NetworkCuts::Begin();
+            cut->isOneWay = fault.fields.at("oneWay") == "true";
+            std::vector<std::string> names;
+            for (const auto& node : network.nodes)
+            {
+                names.push_back(node.name);
+            }
+            for (const auto& name : FindOtherSide(fault, network.scenario, names))
+            {
+                cut->others.insert(network.faults.GetNode(name)->GetId());
+            }
+        }
+        cut->group.insert(network.faults.GetNode(fault.node)->GetId());
+        network.events.Add(fault.node, "partition", cut->isOneWay ? "one way" : "");
+    };
+    const auto end = [&network, cuts](const NodeFault& fault) {
+        NetworkCuts::End(*cuts->at(fault.fields.at("group")));
+        network.events.Add(fault.node, "partition-ended", "");
+    };
+    return {begin, end};
+}
+
 } // namespace
 
 SharedNetwork::SharedNetwork(const ScenarioPoint& said,
@@ -175,6 +208,7 @@ SharedNetwork::SharedNetwork(const ScenarioPoint& said,
         };
     };
     faults.Handle("link-down", {setLink(false), setLink(true)});
+    faults.Handle("partition", MakePartitionHandler(*this));
     scenario.Configure(*resources, "results");
     resources->SetRun(run);
     resources->SetFlowNetwork(flows);
@@ -186,9 +220,16 @@ SharedNetwork::SharedNetwork(const ScenarioPoint& said,
 void
 SharedNetwork::AddFault(const std::string& type, const std::string& node, Time duration)
 {
-    const NodeFault fault{type, node, {type, 0}, Time(), duration, {}};
+    NodeFault fault{type, node, {type, 0}, Time(), duration, {}};
+    if (type == "partition")
+    {
+        const auto group = node + " " + std::to_string(Simulator::Now().GetTimeStep()) + " " +
+                           std::to_string(duration.GetTimeStep());
+        fault.fields = {{"group", group}, {"oneWay", "false"}};
+    }
+    const auto& names = scenario.GetNodeNames();
     for (const auto& placed :
-         PlaceNodeFaults({fault}, scenario.GetParts(), scenario.GetNodeNames()))
+         PlaceNodeFaults(ResolveFaultGroups({fault}, scenario, names), scenario.GetParts(), names))
     {
         faults.Add(placed);
     }

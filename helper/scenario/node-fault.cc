@@ -165,6 +165,20 @@ ReadNodeFaults(ScenarioFields& scenario, const ScenarioParts& parts)
         {
             continue;
         }
+        if (type.name == "partition")
+        {
+            fields["group"] = std::to_string(faults.size()); // the same for the entry's nodes
+            fields.erase("from");
+            const auto* from = entry.Find("from");
+            for (const auto& name :
+                 from && from->IsScalar() ? std::vector{from->text} : entry.GetTexts("from"))
+            {
+                for (const auto& glob : ExpandRole(name, parts.GetRoles()))
+                {
+                    fields["from"] += glob + "\n";
+                }
+            }
+        }
         for (const auto& node : ReadFaultNodes(entry, parts))
         {
             fields["node"] = node.text;

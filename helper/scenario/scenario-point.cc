@@ -6,6 +6,7 @@
 
 #include "scenario-point.h"
 
+#include "ns3/fault-groups.h"
 #include "ns3/object-base.h"
 #include "ns3/object-factory.h"
 #include "ns3/run-length.h"
@@ -59,7 +60,7 @@ ScenarioPoint::ScenarioPoint(const ScenarioValue& scenario,
     }
     WarnOfNoEffect(m_assumed, m_nodes);
     RunLength::WarnOfLimit(*this);
-    m_faults = PlaceNodeFaults(m_faults, m_parts, m_nodes);
+    m_faults = PlaceNodeFaults(ResolveFaultGroups(m_faults, *this, m_nodes), m_parts, m_nodes);
     for (const auto* part : m_parts.GetAll())
     {
         Section::Get(part->name).Check(*this);

@@ -6,6 +6,8 @@
 
 #include "telemetry-outages.h"
 
+#include "ns3/network-cuts.h"
+
 #include <algorithm>
 #include <cmath>
 #include <iomanip>
@@ -80,7 +82,7 @@ TelemetryOutages::Record(const NodeOutages& outages, EventLog& events) const
             together[{outage.begin, outage.end, !outage.isCrash}].push_back(place);
         }
     }
-    if (!together.empty())
+    if (!together.empty() || !NetworkCuts::GetAll().empty())
     {
         RecordLosses(events);
     }

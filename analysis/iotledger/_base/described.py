@@ -11,7 +11,8 @@ if TYPE_CHECKING:
 
 FAULTS = (  # types of faults
     "add-consenter", "alter-data", "compromise", "crash", "expire", "flood", "forge-endorsement", "link-down",
-    "remove-consenter", "replay", "replay-token", "restart", "revoke", "revoked-certificate", "sybil", "tamper-key",
+    "partition", "remove-consenter", "replay", "replay-token", "restart", "revoke", "revoked-certificate", "sybil",
+    "tamper-key",
 )
 
 ATTACKS = (  # those that are attacks
@@ -24,7 +25,7 @@ TEXTS = (  # columns that are text in every table that has them
     "difference", "end", "event", "exchange", "from", "function", "group", "host", "index", "key", "kind", "message",
     "namespace", "node", "operation", "other_peer", "other_value", "outcome", "peer", "protocol", "provider",
     "publisher", "query", "queue", "range_end", "reason", "receiver", "role", "round", "server", "service", "source",
-    "stream", "subscriber", "target", "to", "topic", "transaction", "value", "viewer",
+    "stream", "subscriber", "target", "to", "topic", "transaction", "validation", "value", "viewer",
 )
 
 PROFILE_KEYS = (  # keys that name a profile
@@ -51,6 +52,15 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
             "help": (
                 "The node's link drops all traffic in both directions. Neither end is notified, so connections "
                 "time out."),
+        },
+    },
+    "partition": {
+        "": {
+            "node": "a node or a site of the scenario",
+            "fields": "until from oneWay",
+            "help": (
+                "The network drops all traffic between these nodes and the others. Each group stays connected "
+                "within itself, and no node is notified."),
         },
     },
     "crash": {
@@ -80,7 +90,7 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
         "section fabric": {
             "node": "an orderer or leader",
             "fields": "lie until",
-            "help": "An orderer deceives peers or clients. The field lie selects its behavior.",
+            "help": "An orderer deceives peers, clients or other orderers. The field lie selects its behavior.",
         },
         "section keyVerification": {
             "node": "",
@@ -757,7 +767,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "endorsed_s": ("real", "s", "When Endorse returned."),
             "ordered_s": (
                 "real", "s",
-                "When Submit was acknowledged. The Raft leader has the transaction, but can still lose it."),
+                "When Submit was acknowledged. With Raft, the leader has the transaction, but can still lose it. "
+                "With BFT, a quorum of orderers has it."),
             "committed_s": (
                 "real", "s",
                 "When CommitStatus returned or, with fabric-network, the commit event arrived. That event can "
@@ -777,6 +788,30 @@ TABLES: dict[str, dict[str, Any]] = {
             "attempts": ("integer", "", "Number of attempts: 1, unless the workload sets conflictRetries."),
             "attempt_s": ("real", "s", "When the client started the last attempt."),
             "channel": ("text", "", "Channel of the transaction."),
+        },
+    },
+    "unconfirmed": {
+        "row": (
+            "One row per endorsed transaction whose client received no commit status, with what the peers' "
+            "ledgers contain at the end of the run. The table is written if the scenario has faults, or if such a"
+            " transaction failed before the run ended."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "round": ("text", "", "Label of the round, as in transactions.csv."),
+            "id": ("integer", "", "Index of the transaction in the round, from 0."),
+            "client": ("text", "", "The sender."),
+            "channel": ("text", "", "Channel of the transaction."),
+            "endorsed_s": ("real", "s", "When Endorse returned."),
+            "ordered_s": ("real", "s", "When Submit was acknowledged. Empty if it was not."),
+            "end_s": ("real", "s", "When the client stopped waiting."),
+            "code": ("text", "", "The gRPC status that the client received."),
+            "outcome": (
+                "text", "",
+                "committed: a peer has the transaction. Otherwise pending (the client was still waiting when the "
+                "run ended), lost (Submit was acknowledged) or refused (Submit failed)."),
+            "block": ("integer", "", "Number of its block. Empty unless it was committed."),
+            "validation": ("text", "", "Its TxValidationCode. Empty unless it was committed."),
         },
     },
 }
@@ -822,19 +857,31 @@ EVENTS: dict[str, dict[str, Any]] = {
             "count": "Number of segments dropped.",
         },
     },
+    "caught-up": {
+        "meaning": "A BFT orderer fetched blocks that it had missed from other orderers.",
+        "fields": {
+            "channel": "The channel.",
+            "count": "Number of blocks.",
+        },
+    },
     "commits-resumed": {
         "meaning": (
-            "A block was committed for the first time since the Raft leader crashed. If the leader changed "
+            "A block was committed for the first time since the leading orderer crashed. If the leader changed "
             "without a crash, the event marks the new leader's first block."),
         "fields": {
             "channel": "The channel.",
             "seconds": "Time since the crash. Without a crash, the time since the previous block was committed.",
         },
     },
+    "complaint": {
+        "meaning": "A BFT orderer asked for a view change, which replaces the leader.",
+        "fields": {
+            "channel": "The channel.",
+            "cause": "Why it suspects the leader.",
+        },
+    },
     "compromise": {
-        "meaning": (
-            "A compromised orderer started to deceive peers or clients. Or: A device or the broker started to lie"
-            " about keys."),
+        "meaning": "A compromised orderer started to lie. Or: A device or the broker started to lie about keys.",
         "fields": {},
     },
     "compromise-ended": {
@@ -961,8 +1008,17 @@ EVENTS: dict[str, dict[str, Any]] = {
             " The column detail gives the reason."),
         "fields": {},
     },
+    "fork": {
+        "meaning": "Two honest orderers wrote different blocks with the same number.",
+        "fields": {
+            "channel": "The channel.",
+            "peer": "The orderer that wrote its block first.",
+        },
+    },
     "forked": {
-        "meaning": "A peer committed a block that differs from the one that the orderers agreed on.",
+        "meaning": (
+            "A peer committed a block that differs from the one that the orderers agreed on. If the orderers "
+            "disagree, the first orderer that has the block is the reference."),
         "fields": {
             "channel": "The channel.",
         },
@@ -970,6 +1026,13 @@ EVENTS: dict[str, dict[str, Any]] = {
     "given-up": {
         "meaning": "The run stopped waiting after a timeout or limit. The column detail says what it was waiting for.",
         "fields": {},
+    },
+    "halted": {
+        "meaning": "An orderer stopped ordering a channel, at a point where Fabric panics.",
+        "fields": {
+            "channel": "The channel.",
+            "cause": "The reason.",
+        },
     },
     "key-mismatch": {
         "meaning": "A verification found a different key.",
@@ -980,7 +1043,7 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {},
     },
     "leader-elected": {
-        "meaning": "This orderer became the Raft leader.",
+        "meaning": "This orderer became the leader of a Raft term or of a BFT view.",
         "fields": {
             "channel": "The channel.",
         },
@@ -1045,13 +1108,33 @@ EVENTS: dict[str, dict[str, Any]] = {
             "count": "Number of messages.",
         },
     },
+    "partition": {
+        "meaning": "A partition separated the node's group from other nodes.",
+        "fields": {},
+    },
+    "partition-ended": {
+        "meaning": "The partition of the node's group ended.",
+        "fields": {},
+    },
     "partition-leader": {
         "meaning": "The broker was elected leader of a partition.",
+        "fields": {},
+    },
+    "partition-missed": {
+        "meaning": (
+            "The fault partition did not happen: the run ended first, or the fault had nothing to act on. The "
+            "column detail gives the reason."),
         "fields": {},
     },
     "partition-offline": {
         "meaning": "No in-sync replica of a partition is alive. The column node names the controller.",
         "fields": {},
+    },
+    "pool-full": {
+        "meaning": "The request pool of a BFT orderer became full, so further transactions have to wait.",
+        "fields": {
+            "channel": "The channel.",
+        },
     },
     "private-data-late": {
         "meaning": "A peer delayed a block's commit by a second or more while it pulled the block's private data.",

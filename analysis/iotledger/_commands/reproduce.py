@@ -38,7 +38,8 @@ def add_parser(commands: Commands) -> None:
 
 def execute(options: argparse.Namespace) -> int:
     """Executes the command. @return the exit code"""
-    from ..reproduce import couchdb, fabric, fidelity, key_level, mqtt, private_data, storm, tcp, validation
+    from ..reproduce import (couchdb, fabric, fabric_3, fabric_3_faults, fabric_3_runs, fidelity, key_level, mqtt,
+                             private_data, storm, tcp, validation)
 
     if options.runs is not None and options.what != "validation":
         raise BadInput("reproduce: --runs applies only to 'validation'")
@@ -59,13 +60,21 @@ def execute(options: argparse.Namespace) -> int:
     if code == DONE and options.what in ("validation", "all"):
         out = options.out / "validation"
         runs = options.runs or validation.MEASURED
-        code = _reproduce(out, lambda: validation.run(out, options.jobs, runs))
+        if fabric_3_runs.is_fabric_3(runs):
+            code = _reproduce(out, lambda: fabric_3.run(out, options.jobs, runs))
+        else:
+            code = _reproduce(out, lambda: validation.run(out, options.jobs, runs))
         if code == DONE and options.runs is None:
             code = _reproduce(out, lambda: key_level.run(out / "key-level"))
         if code == DONE and options.runs is None:
             code = _reproduce(out, lambda: private_data.run(out / "private-data"))
         if code == DONE and options.runs is None:
             code = _reproduce(out / "couchdb", lambda: couchdb.run(out / "couchdb", options.jobs))
+        if code == DONE and options.runs is None:
+            code = _reproduce(out / "fabric-3", lambda: fabric_3.run(out / "fabric-3", options.jobs))
+        if code == DONE and options.runs is None:
+            faults = out / "fabric-3-faults"
+            code = _reproduce(faults, lambda: fabric_3_faults.run(faults, options.jobs))
     if code == DONE and has_tcp:
         out = options.out / "tcp"
         code = _reproduce(out, lambda: tcp.run(out, options.jobs))

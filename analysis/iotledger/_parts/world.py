@@ -47,6 +47,10 @@ class Controls:
         """Takes down the links of nodes. They come back up after `duration`; without it, they stay down."""
         self._add_fault("link-down", nodes, duration)
 
+    def partition(self, nodes: str, duration: Duration | None = None) -> None:
+        """Separates nodes, or a site, from all others. The partition ends after `duration`; without it, it stays."""
+        self._add_fault("partition", nodes, duration)
+
     def _add_fault(self, kind: str, nodes: str, duration: Duration | None) -> None:
         time = 0.0 if duration is None else seconds(duration)
         if duration is not None and time < 1e-9:

@@ -29,6 +29,9 @@ from .gate import Runs
 WORDS = {
     r"failover\.election": "time to a new leader", r"failover\.resume": "time until blocks are committed again",
     r"failover\.lost": "number of acknowledged transactions lost", r"outage\.lost": "number of messages lost",
+    r"ordering\.pause": "longest pause in ordering", r"ordering\.lost": "number of acknowledged transactions lost",
+    r"ordering\.misreported": "number of failed Submits that were committed",
+    r"ordering\.halted": "share of runs that halted", r"ordering\.forked": "share of runs with a fork",
     r"outage\.heard": "recovery time", r"reconnect\.wait": "time to reconnect",
     r"reconnect\.last": "time until the last client has reconnected",
     r"handshake\.first": "time of the first handshake",
@@ -40,6 +43,7 @@ WORDS = {
     r"energy\.([^.]+)\.(reading|operation|message|request|transaction)": "{0} energy per {1}",
     r"energy\.([^.]+)\.power": "{0} power", r"([^.]+)\.cpu_time": "{0} CPU time", r"([^.]+)\.memory": "{0} memory"}
 EVENT_WORDS = {"forked": "commits of forged blocks", "rejected": "rejections by peers", "refused": "refusals",
+               "fork": "blocks on which honest orderers differ", "complaint": "requests for a view change",
                "records-lost": "acknowledged records lost", "token-stolen": "stolen tokens"}
 TAMPERED = "tampered-send"  # the attack that `pubcheck.caught` judges, by the name of its events
 # Faults that are attacks, each with the name under which it can be judged.

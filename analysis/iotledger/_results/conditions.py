@@ -38,9 +38,10 @@ SYNONYMS = {"failures": "loss", "failure": "loss", "failed": "loss", "lost": "lo
             "delay": "latency", "delivery": "success", "delivered": "success", "tps": "throughput", "core": "cpu",
             "cores": "cpu", "links": "link", "use": "cpu", "utilisation": "cpu", "utilization": "cpu"}
 USED = {"cpu": ("cpu",), "link": ("sending", "receiving", "trunk"), "disk": ("disk",)}
-COUNTS = re.compile(r"(?i)(balance|outage|failover|handshake)\..*(lost|delivered|failed)")  # of the summary; no shares
+# Quantities of the summary that are no shares.
+COUNTS = re.compile(r"(?i)(balance|outage|failover|ordering|handshake)\..*(lost|delivered|failed|misreported)")
 HIGH_SHARES = ("success", "delivery", "caught", "refused", "recovered", "resumed")  # ends of names in the summary
-LOW_SHARES = ("loss", "cpu")
+LOW_SHARES = ("loss", "cpu", "halted", "forked")
 OF_FLOWS = ("latency", "loss", "success", "throughput")
 # What these can be of, in addition to the rounds and groups that a scenario names: by section, and less usual ones.
 FLOWS = {"traffic": ("telemetry",), "platform": ("request", "stream"), "fabric": ("transaction",),

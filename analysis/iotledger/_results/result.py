@@ -61,6 +61,7 @@ class Result:
     handshakes = _described("handshakes")
     guests = _described("guests")
     transactions = _described("transactions")
+    unconfirmed = _described("unconfirmed")
     conflicts = _described("conflicts")
     disagreements = _described("disagreements")
     blocks = _described("blocks")

@@ -95,7 +95,7 @@ configuration, no deployment of chaincode):
 
 - block.transactions [1] and block.bytes [B], the whole encoded block;
 - block.interval [s], from the cut of one block to the cut of the channel's next;
-- block.consensus [s], from its cut by the leader to its agreement by Raft;
+- block.consensus [s], from its cut by the leader until the first orderer knew that it was agreed on;
 - block.commit [s], from then until the last of the peers had committed it.
 
 Rows of what followed when a leading orderer crashed, from events.csv, one value for each crash and
@@ -104,6 +104,14 @@ channel it led:
 - failover.election [s], from the crash to the election of another leader;
 - failover.resume [s], from the crash to the first commit of another leader's block;
 - failover.lost [1], transactions lost that had been acknowledged, in all of the run.
+
+Rows of the ordering service, from unconfirmed.csv, one value for each run. Results with faults have them:
+
+- ordering.pause [s], the longest time for which endorsed transactions waited and no block was agreed on;
+- ordering.halted [1], 1 if the last pause never ended, else 0. It then counts until the last client gave up;
+- ordering.lost [1], transactions whose Submit was acknowledged, and that no peer has at the end of the run;
+- ordering.misreported [1], transactions whose Submit failed, but that a peer has committed;
+- ordering.forked [1], 1 if orderers or peers have different blocks with the same number, else 0.
 
 Rows of resources are `<role>.<quantity>`, as `broker.cpu`. Without a ledger there are only cpu [1], the
 utilisation of the role's hosts, and memory [B], if it is known, over the samples of resources.csv.

@@ -4,7 +4,8 @@
 """What each result table means and shows: a `Subject` for each, and the one list of them."""
 
 from . import (balance, blocks, conflicts, deliveries, devices, disagreements, events, failures, guests, handshakes,
-               load, operations, publishes, queries, requests, resources, rounds, streams, telemetry, transactions)
+               load, operations, ordering, publishes, queries, requests, resources, rounds, streams, telemetry,
+               transactions)
 
 SUBJECTS = (  # in the order of the report and of the terminal
     operations.Operations(),
@@ -16,6 +17,7 @@ SUBJECTS = (  # in the order of the report and of the terminal
     streams.Streams(),
     rounds.Rounds(),
     transactions.Transactions(),
+    ordering.Ordering(),
     conflicts.Conflicts(),
     disagreements.Disagreements(),
     blocks.Blocks(),

@@ -18,7 +18,7 @@ from .._figures.figures import Frame
 from .._figures.report_figures import (AXIS, HALF_PAGE, MAX_POINTS, WHOLE_PAGE, Figure, layout, literal, over_time,
                                        shortened, title)
 from .._figures.report_page import Section, Table
-from . import events, failover
+from . import events, failover, ordering
 from .subject import Subject, by_quantity, name_first_run, points_in
 
 if TYPE_CHECKING:
@@ -44,6 +44,12 @@ class Blocks(Subject):
             yield Quantity(point, "block.consensus", "s", blocks["agreed_s"] - blocks["cut_s"], blocks)
             yield Quantity(point, "block.commit", "s", blocks["last_commit_s"] - blocks["agreed_s"], blocks)
         yield from failover.quantities(tables)
+
+    def warnings(self, tables: Tables) -> Iterator[str]:
+        """Says where a BFT request pool was full, as the pool's size then limits the figures."""
+        if len(full := tables.events[tables.events["event"] == "pool-full"]):
+            yield (f"the orderers' request pools were full{ordering.where(tables, full)}, so Submit calls waited or "
+                   "failed; see fabric.SmartBFT.RequestPoolSize")
 
     def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         """Why blocks were cut at each point, their sizes over time, and their means."""

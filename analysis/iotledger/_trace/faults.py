@@ -14,7 +14,7 @@ from .._subjects.tables import Tables
 from .rows import Row, nanoseconds
 
 ENDED_BY = {"crash": "restart", **{name: f"{name}-ended" for name in ("compromise", "forge-endorsement", "link-down",
-                                                                      "replay")}}
+                                                                      "partition", "replay")}}
 UNENDED = ("alter-data", "replay-token")  # they last, but no event tells their end
 # Attacks on key verification from nodes of their own, as in Fault::HasAttacker. No event tells their begin.
 OF_ATTACKERS = ("flood", "replay", "revoked-certificate", "sybil")

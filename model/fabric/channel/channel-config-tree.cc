@@ -6,6 +6,7 @@
 
 #include "channel-config-tree.h"
 
+#include "bft-config-values.h"
 #include "go-duration.h"
 
 #include "ns3/fabric-message.h"
@@ -114,19 +115,49 @@ ReadOrganizations(const fabric::ConfigGroup& group, std::vector<ChannelOrganizat
 }
 
 bool
+ReadConsensus(const fabric::ConfigGroup& group, ChannelConfig& config)
+{
+    fabric::ConsensusType consensus;
+    if (!ReadValue(group, "ConsensusType", consensus) || consensus.type().empty())
+    {
+        return false;
+    }
+    config.ordererType = consensus.type();
+    const SharedBytes metadata(consensus.metadata());
+    if (config.ordererType == "etcdraft")
+    {
+        auto raft = RaftConsenters::Decode(metadata);
+        if (raft)
+        {
+            config.raft = std::move(*raft);
+        }
+        return raft.has_value();
+    }
+    const auto value = group.values().find("Orderers");
+    auto consenters = value == group.values().end()
+                          ? std::nullopt
+                          : DecodeConsenterMapping(SharedBytes(value->second.value()));
+    const auto options = config.IsBft() ? DecodeSmartBftOptions(metadata) : SmartBftOptions();
+    if (!consenters || !options)
+    {
+        return false;
+    }
+    config.bft = {std::move(*consenters), *options};
+    return true;
+}
+
+bool
 ReadOrderer(const fabric::ConfigGroup& group, ChannelConfig& config)
 {
     fabric::BatchSize batchSize;
     fabric::BatchTimeout batchTimeout;
     fabric::ChannelRestrictions restrictions;
-    fabric::ConsensusType consensus;
     if (!ReadPolicies(group, config.ordererPolicies) ||
         !ReadCapabilities(group, config.ordererCapabilities) ||
         !ReadOrganizations(group, config.ordererOrganizations) ||
         !ReadValue(group, "BatchSize", batchSize) ||
         !ReadValue(group, "BatchTimeout", batchTimeout) ||
-        !ReadOptional(group, "ChannelRestrictions", restrictions) ||
-        !ReadValue(group, "ConsensusType", consensus) || consensus.type() != "etcdraft")
+        !ReadOptional(group, "ChannelRestrictions", restrictions) || !ReadConsensus(group, config))
     {
         return false;
     }
@@ -135,16 +166,14 @@ ReadOrderer(const fabric::ConfigGroup& group, ChannelConfig& config)
                         batchSize.preferred_max_bytes()};
     config.maxChannels = restrictions.max_count();
     const auto timeout = ParseGoDuration(batchTimeout.timeout());
-    auto raft = RaftConsenters::Decode(SharedBytes(consensus.metadata()));
     // common/channelconfig/orderer.go, Validate
-    if (!timeout || timeout->IsZero() || !raft || batchSize.max_message_count() == 0 ||
+    if (!timeout || timeout->IsZero() || batchSize.max_message_count() == 0 ||
         batchSize.absolute_max_bytes() == 0 || batchSize.preferred_max_bytes() == 0 ||
         batchSize.preferred_max_bytes() > batchSize.absolute_max_bytes())
     {
         return false;
     }
     config.batchTimeout = *timeout;
-    config.raft = std::move(*raft);
     return true;
 }
 
@@ -244,7 +273,12 @@ fabric::ConfigGroup
 EncodeOrderer(const ChannelConfig& config)
 {
     fabric::ConfigGroup group;
-    AddPolicies(group, config.ordererPolicies);
+    auto policies = config.ordererPolicies;
+    if (config.IsBft()) // as configtxgen does, whatever the profile says
+    {
+        policies.insert_or_assign("BlockValidation", MakeBftBlockValidation(config.bft.consenters));
+    }
+    AddPolicies(group, policies);
     fabric::BatchSize batchSize;
     batchSize.set_max_message_count(config.batchSize.maxMessageCount);
     batchSize.set_absolute_max_bytes(config.batchSize.absoluteMaxBytes);
@@ -258,8 +292,19 @@ EncodeOrderer(const ChannelConfig& config)
     AddValue(group, "ChannelRestrictions", EncodeMessage(restrictions));
     AddCapabilities(group, config.ordererCapabilities);
     fabric::ConsensusType consensus;
-    consensus.set_type("etcdraft");
-    consensus.set_metadata(config.raft.Encode().ToString());
+    consensus.set_type(config.ordererType);
+    if (config.ordererType == "etcdraft")
+    {
+        consensus.set_metadata(config.raft.Encode().ToString());
+    }
+    else
+    {
+        AddValue(group, "Orderers", EncodeConsenterMapping(config.bft.consenters));
+    }
+    if (config.IsBft())
+    {
+        consensus.set_metadata(EncodeSmartBftOptions(config.bft.options).ToString());
+    }
     AddValue(group, "ConsensusType", EncodeMessage(consensus));
     for (const auto& organization : config.ordererOrganizations)
     {

@@ -7,6 +7,7 @@
 #ifndef CHANNEL_CONFIG_H
 #define CHANNEL_CONFIG_H
 
+#include "ns3/bft-consenters.h"
 #include "ns3/msp-definition.h"
 #include "ns3/nstime.h"
 #include "ns3/policy-definition.h"
@@ -47,7 +48,7 @@ struct OrdererBatchSize
  *
  * Defaults: Hyperledger Fabric v2.4.3, sampleconfig/configtx.yaml. The tree into which it is
  * encoded: internal/configtxgen/encoder/encoder.go and docs/source/configtx.rst.
- * Left out: the system channel and its consortiums, and orderers other than etcdraft.
+ * Left out: the system channel and its consortiums.
  */
 struct ChannelConfig
 {
@@ -68,7 +69,14 @@ struct ChannelConfig
     Time batchTimeout{Seconds(2)};
     OrdererBatchSize batchSize;
     uint64_t maxChannels{0}; //!< 0: no limit
-    RaftConsenters raft;
+    RaftConsenters raft;                 //!< with the orderer type etcdraft
+    std::string ordererType{"etcdraft"}; //!< or "BFT", or the name of a registered consensus
+    BftConsenters bft;                   //!< with any other orderer type than etcdraft
+
+    bool IsBft() const
+    {
+        return ordererType == "BFT";
+    }
 
     /// @return all MSPs, those of peers first, each once.
     std::vector<MspDefinition> GetMsps() const;

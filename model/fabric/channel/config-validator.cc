@@ -6,6 +6,7 @@
 
 #include "config-validator.h"
 
+#include "bft-config-values.h"
 #include "channel-config-tree.h"
 #include "config-update.h"
 #include "signed-bytes.h"
@@ -195,12 +196,24 @@ ConfigValidator::Impl::Authorize(const fabric::ConfigUpdateEnvelope& envelope,
         (*current)[key] = element;
     }
     auto result = outcome.error.empty() ? UnmapConfig(*current) : std::nullopt;
-    if (outcome.error.empty() && (!result || !DecodeChannelGroup(decoded.channel, *result)))
+    const auto next = result ? DecodeChannelGroup(decoded.channel, *result) : std::nullopt;
+    if (outcome.error.empty() && next && next->ordererType != decoded.ordererType)
+    {
+        outcome.error = "migration from the orderer type " + decoded.ordererType + " to " +
+                        next->ordererType + " is not simulated";
+    }
+    if (outcome.error.empty() && next &&
+        EncodeConsenterMapping(next->bft.consenters) !=
+            EncodeConsenterMapping(decoded.bft.consenters))
+    {
+        outcome.error = "changes of membership (ConsenterMapping) are not simulated with " +
+                        decoded.ordererType;
+    }
+    if (outcome.error.empty() && !next)
     {
         outcome.error = "the update leads to no valid configuration";
-        return std::nullopt;
     }
-    return result;
+    return outcome.error.empty() ? std::move(result) : std::nullopt;
 }
 
 ConfigValidator::ConfigValidator(std::unique_ptr<Impl> impl)

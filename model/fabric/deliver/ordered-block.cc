@@ -157,8 +157,7 @@ OrderedBlock::Sign(uint64_t lastConfig,
     auto& signature = *signatures.add_signatures();
     signature.set_signature_header(header.SerializeAsString());
     auto made = signer.Sign(
-        SharedBytes(signatures.value() + signature.signature_header() +
-                    EncodeBlockHeader(m_number, m_previousHash.ToString(), m_dataHash.ToString())));
+        SharedBytes(signatures.value() + signature.signature_header() + EncodeHeader()));
     signature.set_signature(made.value.ToString());
     cost += made.cost;
 
@@ -166,6 +165,18 @@ OrderedBlock::Sign(uint64_t lastConfig,
     metadata[fabric::SIGNATURES] = EncodeMessage(signatures);
     metadata[fabric::LAST_CONFIG] = WrapValue(EncodeMessage(last));
     return WithMetadata(metadata);
+}
+
+const std::vector<SharedBytes>&
+OrderedBlock::GetMetadata() const
+{
+    return m_metadata;
+}
+
+std::string
+OrderedBlock::EncodeHeader() const
+{
+    return EncodeBlockHeader(m_number, m_previousHash.ToString(), m_dataHash.ToString());
 }
 
 uint64_t

@@ -12,6 +12,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace ns3
@@ -90,9 +91,16 @@ class OrderedBlock
                       const SharedBytes& nonce,
                       Time& cost) const;
 
-  private:
+    /// @return the entries of its metadata, by BlockMetadataIndex.
+    const std::vector<SharedBytes>& GetMetadata() const;
+
+    /// @return the same block with other metadata.
     OrderedBlock WithMetadata(const std::vector<SharedBytes>& metadata) const;
 
+    /// @return the header in the encoding that orderers sign.
+    std::string EncodeHeader() const;
+
+  private:
     SharedBytes m_bytes;
     uint64_t m_number{0};
     SharedBytes m_previousHash;

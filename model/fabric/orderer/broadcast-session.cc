@@ -89,9 +89,9 @@ BroadcastSession::Judge(const OrderedEnvelope& envelope)
         const auto epoch = m_context.GetEpoch();
         verdict = envelope.IsConfigUpdate() ? filter.ProcessConfigUpdate(envelope, epoch)
                                             : filter.ProcessNormal(envelope, epoch);
-        if (envelope.IsConfigUpdate() && channel->GetChain())
+        if (envelope.IsConfigUpdate() && verdict.IsAccepted() && channel->GetChain())
         {
-            channel->GetChain()->CheckQuorum(verdict);
+            verdict.RefuseIf(channel->GetChain()->CheckConfig(verdict.envelope));
         }
     }
     m_context.environment.process->Submit(
@@ -115,7 +115,7 @@ BroadcastSession::Submit(const std::string& name, const EnvelopeVerdict& verdict
         Answer(name, fabric::SERVICE_UNAVAILABLE, "orderer is not a consenter of " + name);
         return;
     }
-    RaftChain::Submission submission;
+    ConsensusChain::Submission submission;
     submission.envelope = verdict.envelope;
     submission.size = verdict.size;
     submission.sequence = verdict.sequence;

@@ -25,6 +25,7 @@ namespace
 {
 
 constexpr const char* STEP = "/orderer.Cluster/Step";
+constexpr const char* NODE_STEP = "/orderer.ClusterNodeService/Step";
 
 } // namespace
 
@@ -42,12 +43,12 @@ ClusterLink::~ClusterLink()
 }
 
 StreamSender&
-ClusterLink::GetStream(const std::string& channel, Kind kind)
+ClusterLink::GetStream(const std::string& channel, Kind kind, uint64_t from)
 {
     auto& sender = m_streams[{channel, kind}];
     if (!sender || sender->GetStream()->HasEnded())
     {
-        const auto stream = m_client->Open(STEP);
+        const auto stream = m_client->Open(from == 0 ? STEP : NODE_STEP);
         if (kind == Kind::CONSENSUS)
         {
             stream->SetEndedCallback([this, channel](const GrpcStatus&) { m_lost(channel); });
@@ -55,8 +56,26 @@ ClusterLink::GetStream(const std::string& channel, Kind kind)
         sender = std::make_unique<StreamSender>(stream, [client = m_client] {
             return client->IsConnected();
         });
+        if (from != 0)
+        {
+            fabric::ClusterNodeServiceStepRequest request;
+            request.mutable_node_authrequest()->set_from_id(from);
+            request.mutable_node_authrequest()->set_channel(channel);
+            sender->Send(EncodeMessage(request));
+        }
     }
     return *sender;
+}
+
+bool
+ClusterLink::HasRoom(StreamSender& sender) const
+{
+    if (sender.GetWaiting() < m_sendBuffer)
+    {
+        return true;
+    }
+    sender.GetStream()->End({GrpcCode::CANCELLED, "send queue overflown"});
+    return false;
 }
 
 bool
@@ -65,9 +84,8 @@ ClusterLink::SendConsensus(const std::string& channel,
                            const SharedBytes& metadata)
 {
     auto& sender = GetStream(channel, Kind::CONSENSUS);
-    if (sender.GetWaiting() >= m_sendBuffer)
+    if (!HasRoom(sender))
     {
-        sender.GetStream()->End({GrpcCode::CANCELLED, "send queue overflown"});
         return false;
     }
     fabric::ConsensusRequest request;
@@ -80,6 +98,19 @@ ClusterLink::SendConsensus(const std::string& channel,
                                        fabric::ConsensusRequest::kPayloadFieldNumber,
                                        raftMessage);
     sender.Send(JoinProtoBytes({}, fabric::StepRequest::kConsensusRequestFieldNumber, filled));
+    return true;
+}
+
+bool
+ClusterLink::DropStaleSubmitStream(const std::string& channel)
+{
+    const auto found = m_streams.find({channel, Kind::SUBMIT});
+    if (found == m_streams.end() || !found->second->GetStream()->HasEnded() ||
+        found->second->GetWaiting() > 0)
+    {
+        return false;
+    }
+    m_streams.erase(found);
     return true;
 }
 
@@ -98,6 +129,44 @@ ClusterLink::SendSubmit(const std::string& channel,
         *submit.mutable_payload() = std::move(*parsed);
     }
     GetStream(channel, Kind::SUBMIT).Send(EncodeMessage(request), std::move(sent));
+}
+
+void
+ClusterLink::OpenNodeStream(const std::string& channel, uint64_t from)
+{
+    GetStream(channel, Kind::CONSENSUS, from);
+}
+
+void
+ClusterLink::SendNodeConsensus(const std::string& channel,
+                               uint64_t from,
+                               const SharedBytes& message)
+{
+    auto& sender = GetStream(channel, Kind::CONSENSUS, from);
+    if (HasRoom(sender))
+    {
+        sender.Send(JoinProtoBytes(
+            {},
+            fabric::ClusterNodeServiceStepRequest::kNodeConrequestFieldNumber,
+            JoinProtoBytes({}, fabric::NodeConsensusRequest::kPayloadFieldNumber, message)));
+    }
+}
+
+void
+ClusterLink::SendNodeSubmit(const std::string& channel,
+                            uint64_t from,
+                            const SharedBytes& envelope,
+                            uint64_t sequence)
+{
+    fabric::NodeTransactionOrderRequest request;
+    request.set_last_validation_seq(sequence);
+    const auto filled = JoinProtoBytes(EncodeMessage(request),
+                                       fabric::NodeTransactionOrderRequest::kPayloadFieldNumber,
+                                       envelope);
+    GetStream(channel, Kind::SUBMIT, from)
+        .Send(JoinProtoBytes({},
+                             fabric::ClusterNodeServiceStepRequest::kNodeTranrequestFieldNumber,
+                             filled));
 }
 
 uint64_t
@@ -130,29 +199,41 @@ ClusterLink*
 OrdererCluster::Find(const HostPort& address)
 {
     const auto name = address.host + ":" + std::to_string(address.port);
-    const auto known = m_addresses.find(name);
-    if (known == m_addresses.end())
+    if (const auto found = m_links.find(name); found != m_links.end())
+    {
+        return found->second.get();
+    }
+    const auto client = Dial(address);
+    if (!client)
     {
         return nullptr;
     }
     auto& link = m_links[name];
-    if (!link)
-    {
-        const auto client = CreateObject<GrpcClient>(m_context.environment.transport,
-                                                     m_context.environment.node,
-                                                     known->second,
-                                                     name);
-        client->SetAttribute("MaxReceiveSize", UintegerValue(FABRIC_MAX_MESSAGE));
-        // orderer/common/localconfig/config.go, General.Cluster.DialTimeout
-        client->SetAttribute("ConnectTimeout", TimeValue(Seconds(5)));
-        if (m_context.connectionStream >= 0)
-        {
-            client->AssignStreams(m_context.connectionStream +
-                                  std::distance(m_addresses.begin(), known));
-        }
-        link = std::make_unique<ClusterLink>(client, m_context.release->clusterSendBuffer, m_lost);
-    }
+    link = std::make_unique<ClusterLink>(client, m_context.release->clusterSendBuffer, m_lost);
     return link.get();
+}
+
+Ptr<GrpcClient>
+OrdererCluster::Dial(const HostPort& address) const
+{
+    const auto known = m_addresses.find(address.host + ":" + std::to_string(address.port));
+    if (known == m_addresses.end())
+    {
+        return nullptr;
+    }
+    const auto client = CreateObject<GrpcClient>(m_context.environment.transport,
+                                                 m_context.environment.node,
+                                                 known->second,
+                                                 known->first);
+    client->SetAttribute("MaxReceiveSize", UintegerValue(FABRIC_MAX_MESSAGE));
+    // orderer/common/localconfig/config.go, General.Cluster.DialTimeout
+    client->SetAttribute("ConnectTimeout", TimeValue(Seconds(5)));
+    if (m_context.connectionStream >= 0)
+    {
+        client->AssignStreams(m_context.connectionStream +
+                              std::distance(m_addresses.begin(), known));
+    }
+    return client;
 }
 
 std::vector<Ptr<GrpcClient>>

@@ -27,14 +27,15 @@ namespace iotledger
 {
 
 /**
- * @brief An orderer's connection to another one: for each channel a stream of Raft messages and one
- * of envelopes for the leader. Internal.
+ * @brief An orderer's connection to another one: for each channel a stream of consensus messages
+ * and one of envelopes for the leader. Internal.
  *
  * When as many Raft messages wait on a stream as the release allows, the next one is lost and the
  * stream is ended. Envelopes always wait.
  *
  * Source: Hyperledger Fabric v2.4.3, orderer/common/cluster/rpc.go and comm.go (Stream). The
- * method: orderer/cluster.proto.
+ * methods: orderer/cluster.proto and, in v3.1.4, clusterserver.proto.
+ * Left out: the signature with which a stream of ClusterNodeService proves its sender.
  */
 class ClusterLink
 {
@@ -51,12 +52,29 @@ class ClusterLink
                        const SharedBytes& raftMessage,
                        const SharedBytes& metadata);
 
+    /// Forgets the stream of envelopes if it broke after it had taken all of them. Nothing reads
+    /// that stream, so only the next envelope discovers this, and fails with EOF.
+    /// Source: Hyperledger Fabric v3.1.4, orderer/common/cluster/rpc.go (SendSubmit).
+    /// @return whether there was such a stream.
+    bool DropStaleSubmitStream(const std::string& channel);
+
     /// @param sequence of the configuration that `envelope` was validated against
     /// @param sent is called when the stream has taken the envelope; never if it ends before
     void SendSubmit(const std::string& channel,
                     const SharedBytes& envelope,
                     uint64_t sequence,
                     std::function<void()> sent);
+
+    /// @name orderer.ClusterNodeService
+    /// Every consensus but Raft uses it. @p from is the sender's id in the consenter mapping.
+    /// @{
+    void OpenNodeStream(const std::string& channel, uint64_t from); //!< before it is needed
+    void SendNodeConsensus(const std::string& channel, uint64_t from, const SharedBytes& message);
+    void SendNodeSubmit(const std::string& channel,
+                        uint64_t from,
+                        const SharedBytes& envelope,
+                        uint64_t sequence);
+    /// @}
 
     Ptr<GrpcClient> GetClient() const;
     uint64_t GetBacklog() const; //!< [B] that the transport has not taken
@@ -68,7 +86,9 @@ class ClusterLink
         SUBMIT,
     };
 
-    StreamSender& GetStream(const std::string& channel, Kind kind);
+    /// @param from 0: a stream of orderer.Cluster
+    StreamSender& GetStream(const std::string& channel, Kind kind, uint64_t from = 0);
+    bool HasRoom(StreamSender& sender) const; //!< ends the stream if it has none
 
     Ptr<GrpcClient> m_client;
     std::size_t m_sendBuffer; //!< Raft messages
@@ -89,6 +109,10 @@ class OrdererCluster
 
     /// @return the connection to `address`, made at first use; null if nobody is known there.
     ClusterLink* Find(const HostPort& address);
+
+    /// @return a new connection to `address`, which the caller closes; null if nobody is known
+    /// there.
+    Ptr<GrpcClient> Dial(const HostPort& address) const;
 
     /// @return the connections to those of `addresses` where somebody is known.
     std::vector<Ptr<GrpcClient>> GetClients(const std::vector<HostPort>& addresses);

@@ -59,6 +59,16 @@ EnvelopeVerdict::IsAccepted() const
     return status == fabric::SUCCESS;
 }
 
+void
+EnvelopeVerdict::RefuseIf(std::string error)
+{
+    if (!error.empty())
+    {
+        status = fabric::BAD_REQUEST;
+        info = std::move(error);
+    }
+}
+
 EnvelopeFilter::EnvelopeFilter(const ConfigValidator& config,
                                MspManager& msps,
                                const FabricSigner& signer)
@@ -169,7 +179,7 @@ EnvelopeFilter::CheckConsenters(const SharedBytes& configEnvelope) const
 {
     const auto wanted = GetConsentersOfConfig(configEnvelope);
     const auto& present = m_config.GetConfig().raft.consenters;
-    if (!wanted)
+    if (!wanted || m_config.GetConfig().ordererType != "etcdraft")
     {
         return "";
     }

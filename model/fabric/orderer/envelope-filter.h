@@ -38,6 +38,7 @@ struct EnvelopeVerdict
     Time cost;            //!< of making and verifying signatures
 
     bool IsAccepted() const;
+    void RefuseIf(std::string error); //!< as a bad request, unless @p error is empty
 };
 
 /// @return the consenters that a ConfigEnvelope names; none if it is malformed.

@@ -113,6 +113,8 @@ FabricOrdererCosts::GetTypeId()
         AddCost<&Costs::receive>(id, "Receive", "receiving a Raft message", us(60), us(5));
         AddCost<&Costs::write>(id, "Write", "writing an agreed block", us(300), us(6));
         AddCost<&Costs::deliver>(id, "Deliver", "sending a block to a receiver", us(100), us(5));
+        AddCost<&Costs::verify>(id, "Verify", "checking an envelope of a proposal", us(100), us(5));
+        AddCost<&Costs::decide>(id, "Decide", "a decision of SmartBFT", us(1000), us(20));
         return id;
     }();
     return tid;

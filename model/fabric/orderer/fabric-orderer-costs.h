@@ -56,6 +56,9 @@ class FabricOrdererCosts : public Object
 
     uint32_t blockSyncs; //!< disk synchronisations per block written
 
+    Cost verify; //!< BFT: decoding an envelope of a proposal and evaluating its policy
+    Cost decide; //!< BFT: the rest of a decision: digests, copies and handing over between threads
+
   private:
     template <Cost FabricOrdererCosts::*cost>
     void SetEach(Time time);

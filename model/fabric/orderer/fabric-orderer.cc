@@ -180,7 +180,11 @@ FabricOrderer::GetTypeId()
             .AddTraceSource("BroadcastAnswered",
                             "A client's envelope is answered.",
                             MakeTraceSourceAccessor(&FabricOrderer::m_broadcastAnswered),
-                            "ns3::iotledger::FabricOrderer::BroadcastAnsweredCallback");
+                            "ns3::iotledger::FabricOrderer::BroadcastAnsweredCallback")
+            .AddTraceSource("ConsensusEvent",
+                            "Its consensus has complained, caught up, filled its pool or halted.",
+                            MakeTraceSourceAccessor(&FabricOrderer::m_consensusEvent),
+                            "ns3::iotledger::FabricOrderer::ConsensusEventCallback");
     return tid;
 }
 
@@ -327,7 +331,7 @@ std::size_t
 FabricOrderer::CountVoters(const std::string& channel) const
 {
     const auto found = Find(channel);
-    return found && found->GetChain() ? found->GetChain()->GetStatus().voters.size() : 0;
+    return found && found->GetChain() ? found->GetChain()->CountVoters() : 0;
 }
 
 uint64_t
@@ -410,7 +414,9 @@ FabricOrderer::Launch()
     m_server->Handle("/orderer.AtomicBroadcast/Deliver",
                      [this](Ptr<GrpcStream> stream) { ServeDeliver(std::move(stream)); });
     m_server->Handle("/orderer.Cluster/Step",
-                     [this](Ptr<GrpcStream> stream) { ServeStep(std::move(stream)); });
+                     [this](Ptr<GrpcStream> stream) { ServeStep(std::move(stream), false); });
+    m_server->Handle("/orderer.ClusterNodeService/Step",
+                     [this](Ptr<GrpcStream> stream) { ServeStep(std::move(stream), true); });
     m_server->Listen(m_context->environment.transport, m_context->environment.node, m_port);
     for (const auto& [name, files] : m_files)
     {
@@ -447,6 +453,10 @@ FabricOrderer::StartChannel(const std::string& name)
         m_leaderElected(name, m_context->environment.name, term);
     };
     observer.lost = [this, name](uint64_t count) { m_messagesLost(name, count); };
+    observer.noticed = [this,
+                        name](const std::string& event, uint64_t number, const std::string& cause) {
+        m_consensusEvent(name, event, number, cause);
+    };
     auto& channel = m_channels[name];
     channel = std::make_unique<OrdererChannel>(*m_context,
                                                *m_files[name],
@@ -485,7 +495,7 @@ FabricOrderer::ServeDeliver(Ptr<GrpcStream> stream)
 }
 
 void
-FabricOrderer::ServeStep(Ptr<GrpcStream> stream)
+FabricOrderer::ServeStep(Ptr<GrpcStream> stream, bool isNodeService)
 {
     if (ExternalClient::Find(*stream)) // no real program has the TLS certificate of a consenter
     {
@@ -493,7 +503,10 @@ FabricOrderer::ServeStep(Ptr<GrpcStream> stream)
         return;
     }
     stream->SetMessageCallback(
-        [this, stream](const SharedBytes& request) { HandleStep(stream, request); });
+        [this, stream, isNodeService, sender = std::make_shared<fabric::NodeAuthRequest>()](
+            const SharedBytes& request) {
+            isNodeService ? HandleNodeStep(stream, request, *sender) : HandleStep(stream, request);
+        });
     stream->SetCloseSendCallback([stream] { stream->End({GrpcCode::OK, ""}); });
 }
 
@@ -512,14 +525,51 @@ FabricOrderer::HandleStep(const Ptr<GrpcStream>& stream, const SharedBytes& requ
         const auto channel = Find(consensus.channel());
         if (channel && channel->GetChain())
         {
-            channel->GetChain()->Receive(SharedBytes(consensus.payload()),
+            channel->GetChain()->Receive(0,
+                                         SharedBytes(consensus.payload()),
                                          SharedBytes(consensus.metadata()));
         }
         return;
     }
     if (step->has_submit_request())
     {
-        HandleForwarded(stream, step->submit_request());
+        const auto& submit = step->submit_request();
+        HandleForwarded(stream,
+                        submit.channel(),
+                        EncodeMessage(submit.payload()),
+                        submit.last_validation_seq());
+    }
+}
+
+void
+FabricOrderer::HandleNodeStep(const Ptr<GrpcStream>& stream,
+                              const SharedBytes& request,
+                              fabric::NodeAuthRequest& sender)
+{
+    const auto step = DecodeMessage<fabric::ClusterNodeServiceStepRequest>(request);
+    if (step && step->has_node_authrequest() && sender.from_id() == 0)
+    {
+        sender = step->node_authrequest();
+    }
+    const auto channel = Find(sender.channel());
+    if (!step || !channel || !channel->GetChain() ||
+        !channel->GetLedger().GetConfig().bft.Find(sender.from_id()))
+    {
+        stream->End({GrpcCode::UNAUTHENTICATED, "access denied"});
+    }
+    else if (step->has_node_conrequest())
+    {
+        channel->GetChain()->Receive(sender.from_id(),
+                                     SharedBytes(step->node_conrequest().payload()),
+                                     {});
+    }
+    else if (step->has_node_tranrequest())
+    {
+        const auto& submit = step->node_tranrequest();
+        HandleForwarded(stream,
+                        sender.channel(),
+                        EncodeMessage(submit.payload()),
+                        submit.last_validation_seq());
     }
 }
 
@@ -527,20 +577,22 @@ FabricOrderer::HandleStep(const Ptr<GrpcStream>& stream, const SharedBytes& requ
 // the leader takes has to wait until the stream's window opens.
 void
 FabricOrderer::HandleForwarded(const Ptr<GrpcStream>& stream,
-                               const fabric::SubmitForwardRequest& request)
+                               const std::string& name,
+                               const SharedBytes& bytes,
+                               uint64_t sequence)
 {
-    const auto envelope = OrderedEnvelope::Parse(EncodeMessage(request.payload()));
-    const auto channel = Find(request.channel());
+    const auto envelope = OrderedEnvelope::Parse(bytes);
+    const auto channel = Find(name);
     if (!envelope || !channel || !channel->GetChain())
     {
-        stream->End({GrpcCode::UNKNOWN, "channel " + request.channel() + " doesn't exist"});
+        stream->End({GrpcCode::UNKNOWN, "channel " + name + " doesn't exist"});
         return;
     }
     stream->SetReading(false);
-    RaftChain::Submission submission;
+    ConsensusChain::Submission submission;
     submission.envelope = envelope->bytes;
     submission.size = envelope->GetSize();
-    submission.sequence = request.last_validation_seq();
+    submission.sequence = sequence;
     submission.isConfig = envelope->IsConfig();
     submission.isForwarded = true;
     submission.done = [stream](const std::string& error) {
@@ -553,7 +605,7 @@ FabricOrderer::HandleForwarded(const Ptr<GrpcStream>& stream,
             stream->End({GrpcCode::UNKNOWN, error});
         }
     };
-    channel->GetChain()->SubmitForwarded(std::move(submission));
+    channel->GetChain()->Submit(std::move(submission));
 }
 
 void

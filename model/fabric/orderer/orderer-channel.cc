@@ -8,6 +8,7 @@
 
 #include "ns3/channel-config.h"
 #include "ns3/fabric-signer.h"
+#include "ns3/raft-chain.h"
 #include "ns3/simulator.h"
 
 #include <utility>
@@ -99,7 +100,7 @@ OrdererChannel::GetLedger()
     return m_ledger;
 }
 
-RaftChain*
+ConsensusChain*
 OrdererChannel::GetChain()
 {
     return m_chain.get();
@@ -108,7 +109,9 @@ OrdererChannel::GetChain()
 bool
 OrdererChannel::IsConsenter(uint64_t last) const
 {
-    return last >= m_files.joinedAt && m_ledger.GetConfig().raft.Has(m_context.environment.name);
+    const auto& config = m_ledger.GetConfig();
+    const auto& name = m_context.environment.name;
+    return last >= m_files.joinedAt && (config.raft.Has(name) || config.bft.FindId(name) != 0);
 }
 
 void
@@ -117,10 +120,15 @@ OrdererChannel::BecomeConsenter()
     if (!m_chain)
     {
         m_puller.reset();
-        m_chain =
-            std::make_unique<RaftChain>(m_context, m_cluster, m_observer, m_ledger, m_files.log);
+        m_chain = MakeChain();
         m_chain->Start();
     }
+}
+
+std::unique_ptr<ConsensusChain>
+OrdererChannel::MakeChain()
+{
+    return std::make_unique<RaftChain>(m_context, m_cluster, m_observer, m_ledger, m_files.log);
 }
 
 void
@@ -130,6 +138,10 @@ OrdererChannel::Follow()
     const bool isBehind = m_ledger.GetLast().GetNumber() < m_files.joinedAt;
     for (const auto& consenter :
          isBehind ? m_files.joinedFrom : m_ledger.GetConfig().raft.consenters)
+    {
+        sources.push_back(consenter.address);
+    }
+    for (const auto& consenter : m_ledger.GetConfig().bft.consenters)
     {
         sources.push_back(consenter.address);
     }
@@ -156,7 +168,9 @@ OrdererChannel::FollowBlock(const OrderedBlock& block, std::function<void()> nex
     const auto number = block.GetNumber();
     const bool joins = IsConsenter(number);
     m_ledger.Write(block,
-                   block.GetRaftState().value_or(RaftBlockState()),
+                   m_ledger.GetConfig().IsBft()
+                       ? std::nullopt
+                       : std::make_optional(block.GetRaftState().value_or(RaftBlockState())),
                    joins ? std::function<void()>([] {}) : std::move(next));
     if (joins)
     {

@@ -10,9 +10,10 @@
 #include "ns3/block-puller.h"
 #include "ns3/block-store.h"
 #include "ns3/cluster-link.h"
+#include "ns3/consensus-chain.h"
 #include "ns3/deliver-session.h"
 #include "ns3/orderer-ledger.h"
-#include "ns3/raft-chain.h"
+#include "ns3/orderer-observer.h"
 #include "ns3/raft-storage.h"
 
 #include <functional>
@@ -37,8 +38,8 @@ struct OrdererFiles
 /**
  * @brief One channel on one orderer: its ledger, who reads it, and who writes it. Internal.
  *
- * While the orderer is a consenter of the channel, a RaftChain writes the ledger. Otherwise the
- * orderer follows the channel: it fetches the blocks from the consenters until a configuration
+ * While the orderer is a consenter of the channel, a ConsensusChain writes the ledger. Otherwise
+ * the orderer follows the channel: it fetches the blocks from the consenters until a configuration
  * makes it one of them.
  *
  * Source: Hyperledger Fabric v2.4.3, orderer/common/multichannel/chainsupport.go and
@@ -65,12 +66,13 @@ class OrdererChannel : public DeliverChain
     SharedBytes GetBlock(uint64_t number) const;
     bool IsErrored() const override; //!< it has no leader
     OrdererLedger& GetLedger();
-    RaftChain* GetChain(); //!< null while it follows
+    ConsensusChain* GetChain(); //!< null while it follows
 
   private:
     bool IsConsenter(uint64_t last) const;  //!< @param last number of the last block that it has
     void StartWhenWritten(uint64_t number); //!< calls Start once this block is on disk
     void BecomeConsenter();
+    std::unique_ptr<ConsensusChain> MakeChain(); //!< for the channel's orderer type
     void Follow();
     void FollowBlock(const OrderedBlock& block, std::function<void()> next);
 
@@ -79,7 +81,7 @@ class OrdererChannel : public DeliverChain
     OrdererCluster& m_cluster;
     OrdererObserver m_observer;
     OrdererLedger m_ledger;
-    std::unique_ptr<RaftChain> m_chain;
+    std::unique_ptr<ConsensusChain> m_chain;
     std::unique_ptr<BlockPuller> m_puller;
     Lifeline m_life;
 };

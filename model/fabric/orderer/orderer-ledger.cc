@@ -90,6 +90,12 @@ OrdererLedger::GetRaftState() const
     return GetLastBlock(m_store).GetRaftState();
 }
 
+uint64_t
+OrdererLedger::GetLastConfig() const
+{
+    return m_lastConfig;
+}
+
 void
 OrdererLedger::ApplyConfig(const OrderedBlock& block)
 {
@@ -103,7 +109,7 @@ OrdererLedger::ApplyConfig(const OrderedBlock& block)
 
 void
 OrdererLedger::Write(const OrderedBlock& block,
-                     const RaftBlockState& state,
+                     const std::optional<RaftBlockState>& state,
                      std::function<void()> taken)
 {
     NS_ASSERT_MSG(!m_waiting, "a block waits already");
@@ -124,11 +130,12 @@ OrdererLedger::Begin(const Work& work)
 {
     m_isBusy = true;
     Time signing;
-    auto block = work.block.Sign(work.lastConfig,
-                                 work.state,
-                                 *m_context.environment.signer,
-                                 DrawNonce(*m_context.random),
-                                 signing);
+    auto block = work.state ? work.block.Sign(work.lastConfig,
+                                              *work.state,
+                                              *m_context.environment.signer,
+                                              DrawNonce(*m_context.random),
+                                              signing)
+                            : work.block;
     const Time cost = m_context.costs->write.Of(block.GetBytes().GetSize()) + signing;
     m_context.environment.process->Submit(cost,
                                           m_life.Bind([this, block = std::move(block)] {

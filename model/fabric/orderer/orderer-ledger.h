@@ -51,19 +51,24 @@ class OrdererLedger
     const OrderedBlock& GetLast() const; //!< @return the last block taken, perhaps not on disk yet
     std::optional<RaftBlockState> GetRaftState() const; //!< @return that of the last one on disk
 
+    uint64_t GetLastConfig() const; //!< @return the number of the last configuration block
+
     /// Brings the configuration of @p block into force, before the block is written.
     void ApplyConfig(const OrderedBlock& block);
 
     /// Takes the next block. @param taken called as soon as the one before is written; until then
     /// no other block may come
-    void Write(const OrderedBlock& block, const RaftBlockState& state, std::function<void()> taken);
+    /// @param state to be signed with the block; none: the block has its signatures already
+    void Write(const OrderedBlock& block,
+               const std::optional<RaftBlockState>& state,
+               std::function<void()> taken);
 
   private:
     struct Work
     {
         OrderedBlock block;
         uint64_t lastConfig;
-        RaftBlockState state;
+        std::optional<RaftBlockState> state;
         std::function<void()> taken;
     };
 

@@ -38,6 +38,9 @@ enum class OrdererLie
     SIGN,     //!< as REHASH, but the orderer signs the new header
     WITHHOLD, //!< delivers no blocks, and keeps its readers waiting
     OMIT,     //!< acknowledges transactions and does not order them
+
+    /// As the leader, proposes different blocks to different followers; with BFT, votes for both.
+    EQUIVOCATE,
 };
 
 /// @return what @p lie makes of @p block as it is delivered. @param signer the orderer's own

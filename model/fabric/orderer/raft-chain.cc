@@ -11,6 +11,7 @@
 #include "ns3/cause-observer.h"
 #include "ns3/channel-config.h"
 #include "ns3/cluster-link.h"
+#include "ns3/equivocation.h"
 #include "ns3/orderer-ledger.h"
 #include "ns3/raft-codec.h"
 #include "ns3/simulator.h"
@@ -145,6 +146,20 @@ RaftChain::Start()
 void
 RaftChain::Submit(Submission submission)
 {
+    if (!submission.isForwarded)
+    {
+        Enqueue(std::move(submission));
+        return;
+    }
+    const auto cost = m_context.costs->forwarded.Of(submission.envelope.GetSize());
+    m_intake->Submit(cost, m_life.Bind([this, submission = std::move(submission)] {
+        Enqueue(submission);
+    }));
+}
+
+void
+RaftChain::Enqueue(Submission submission)
+{
     if (m_isHalted)
     {
         submission.done("chain is stopped");
@@ -159,20 +174,11 @@ RaftChain::Submit(Submission submission)
 }
 
 void
-RaftChain::SubmitForwarded(Submission submission)
-{
-    const auto cost = m_context.costs->forwarded.Of(submission.envelope.GetSize());
-    m_intake->Submit(cost, m_life.Bind([this, submission = std::move(submission)] {
-        Submit(submission);
-    }));
-}
-
-void
-RaftChain::Receive(const SharedBytes& raftMessage, const SharedBytes& metadata)
+RaftChain::Receive(uint64_t /* sender */, const SharedBytes& message, const SharedBytes& metadata)
 {
     if (!m_isHalted)
     {
-        m_loop->Receive(raftMessage, metadata);
+        m_loop->Receive(message, metadata);
     }
 }
 
@@ -189,20 +195,19 @@ RaftChain::ReportUnreachable()
     }
 }
 
-void
-RaftChain::CheckQuorum(EnvelopeVerdict& verdict) const
+std::string
+RaftChain::CheckConfig(const SharedBytes& envelope) const
 {
-    const auto config =
-        verdict.IsAccepted() ? OrderedEnvelope::Parse(verdict.envelope) : std::nullopt;
+    const auto config = OrderedEnvelope::Parse(envelope);
     const auto wanted = config ? GetConsentersOfConfig(config->data) : std::nullopt;
     const auto& present = m_consenters.GetState().consenters;
     const auto active = m_loop->GetActiveNodes().value_or(present);
-    if (wanted && m_consenters.LosesQuorum(*wanted, active))
+    if (!wanted || !m_consenters.LosesQuorum(*wanted, active))
     {
-        verdict.status = fabric::BAD_REQUEST;
-        verdict.info = std::to_string(active.size()) + " out of " + std::to_string(present.size()) +
-                       " nodes are alive, configuration will result in quorum loss";
+        return "";
     }
+    return std::to_string(active.size()) + " out of " + std::to_string(present.size()) +
+           " nodes are alive, configuration will result in quorum loss";
 }
 
 bool
@@ -217,10 +222,10 @@ RaftChain::IsLeader() const
     return m_soft.leader == m_id && m_id != 0;
 }
 
-RaftStatus
-RaftChain::GetStatus() const
+std::size_t
+RaftChain::CountVoters() const
 {
-    return m_loop->GetStatus();
+    return m_loop->GetStatus().voters.size();
 }
 
 uint64_t
@@ -370,11 +375,15 @@ RaftChain::Forward(uint64_t leader, const Submission& submission)
                      envelope = submission.envelope,
                      sequence = submission.sequence,
                      answer] {
-            if (const auto link = m_cluster.Find(address))
+            const auto& channel = m_ledger.GetConfig().channel;
+            const auto link = m_cluster.Find(address);
+            if (link && link->DropStaleSubmitStream(channel))
             {
-                link->SendSubmit(m_ledger.GetConfig().channel, envelope, sequence, [answer] {
-                    answer("");
-                });
+                answer("EOF");
+            }
+            else if (link)
+            {
+                link->SendSubmit(channel, envelope, sequence, [answer] { answer(""); });
             }
         }));
 }
@@ -546,7 +555,7 @@ RaftChain::Reprocess(const Submission& submission)
         return filter.ProcessNormal(*envelope, m_context.GetEpoch());
     }
     auto verdict = filter.ProcessConfig(*envelope, m_context.GetEpoch());
-    CheckQuorum(verdict);
+    verdict.RefuseIf(verdict.IsAccepted() ? CheckConfig(verdict.envelope) : "");
     return verdict;
 }
 
@@ -690,6 +699,18 @@ RaftChain::ApplyBlock(const RaftEntry& entry, std::function<void()> next)
     if (!block || block->GetNumber() != m_ledger.GetLast().GetNumber() + 1)
     {
         next(); // it came by another way already
+        return;
+    }
+    if (block->GetPreviousHash() != m_ledger.GetLast().GetHash())
+    {
+        // Only after a leader has lied. Fabric panics (blkstorage/blockfile_mgr.go, addBlock).
+        m_observer.noticed("halted", block->GetNumber(), "unexpected previous block hash");
+        m_isHalted = m_isErrored = true;
+        m_observer.erred();
+        for (const auto& submission : std::exchange(m_submissions, {}))
+        {
+            submission.done("chain is stopped");
+        }
         return;
     }
     m_inflight -= std::min<uint32_t>(m_inflight, 1);
@@ -848,8 +869,38 @@ RaftChain::Send(const RaftMessage& message, const SharedBytes& metadata)
     const auto link = consenter == m_consenters.GetKnown().end()
                           ? nullptr
                           : m_cluster.Find(consenter->second.address);
-    return link &&
-           link->SendConsensus(m_ledger.GetConfig().channel, EncodeRaftMessage(message), metadata);
+    if (!link)
+    {
+        return false;
+    }
+    const bool lies = m_context.lie == OrdererLie::EQUIVOCATE;
+    const auto bytes = lies ? EncodeRaftMessage(Equivocate(message)) : EncodeRaftMessage(message);
+    return link->SendConsensus(m_ledger.GetConfig().channel, bytes, metadata);
+}
+
+/// Replaces the blocks in @p message by a chain of twins, if its receiver is to be deceived.
+RaftMessage
+RaftChain::Equivocate(RaftMessage message)
+{
+    if (!IsDeceived(message.to, m_id, m_consenters.GetState().consenters))
+    {
+        return message;
+    }
+    for (auto& entry : message.entries)
+    {
+        const auto block =
+            entry.type == RaftEntryType::NORMAL ? OrderedBlock::Parse(entry.data) : std::nullopt;
+        if (block)
+        {
+            const auto previous = m_twins.find(block->GetNumber() - 1);
+            const auto twin =
+                MakeTwin(*block,
+                         previous == m_twins.end() ? block->GetPreviousHash() : previous->second);
+            m_twins[twin.GetNumber()] = twin.GetHash();
+            entry.data = twin.GetBytes();
+        }
+    }
+    return message;
 }
 
 } // namespace iotledger

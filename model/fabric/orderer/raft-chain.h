@@ -9,15 +9,18 @@
 
 #include "ns3/block-cutter.h"
 #include "ns3/block-puller.h"
+#include "ns3/consensus-chain.h"
 #include "ns3/consenter-set.h"
 #include "ns3/envelope-filter.h"
 #include "ns3/lifeline.h"
 #include "ns3/ordered-block.h"
+#include "ns3/orderer-observer.h"
 #include "ns3/raft-loop.h"
 #include "ns3/timed-block-cutter.h"
 
 #include <deque>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -30,18 +33,6 @@ namespace iotledger
 
 class OrdererCluster;
 class OrdererLedger;
-
-/// @brief Who is told what happens on a channel of an orderer. Internal.
-struct OrdererObserver
-{
-    std::function<void(uint64_t number, const BlockCutter::Batch& batch)> cut;
-    std::function<void(uint64_t number)> agreed;
-    std::function<void(const OrderedBlock& block)> written;
-    std::function<void(uint64_t term)> elected; //!< this orderer
-    std::function<void(uint64_t envelopes)> lost;
-    std::function<void()> erred;  //!< the channel has no leader any more
-    std::function<void()> halted; //!< this orderer is no consenter any more: its chain has ended
-};
 
 /**
  * @brief Orders one channel on one orderer, by Raft. Internal.
@@ -56,21 +47,11 @@ struct OrdererObserver
  * Source: Hyperledger Fabric v2.4.3, orderer/consensus/etcdraft/chain.go.
  * Left out: suspicion of eviction, rotation of TLS certificates, repeated attempts to abdicate.
  */
-class RaftChain
+class RaftChain : public ConsensusChain
 {
   public:
     /// orderer/common/localconfig/config.go, General.Cluster.RPCTimeout.
     static const Time RPC_TIMEOUT;
-
-    struct Submission
-    {
-        SharedBytes envelope;
-        uint64_t size{0};     //!< payload and signature [B]
-        bool isConfig{false}; //!< a configuration, not a transaction
-        uint64_t sequence{0}; //!< of the configuration it was validated against
-        bool isForwarded{false};
-        std::function<void(const std::string& error)> done; //!< empty error: taken
-    };
 
     /// All that it is given outlives it.
     /// @param ledger where it writes; nobody else does as long as the chain is there
@@ -80,30 +61,27 @@ class RaftChain
               const OrdererObserver& observer,
               OrdererLedger& ledger,
               RaftStorage& storage);
-    ~RaftChain();
+    ~RaftChain() override;
 
-    void Start();
-    void Submit(Submission submission);
-    /// Queues an envelope that another orderer has sent on.
-    void SubmitForwarded(Submission submission);
-    /// Hands a message of another orderer to Raft. @param metadata that came with it
-    void Receive(const SharedBytes& raftMessage, const SharedBytes& metadata);
+    void Start() override;
+    void Submit(Submission submission) override;
+    void Receive(uint64_t sender, const SharedBytes& message, const SharedBytes& metadata) override;
     /// Reports to Raft each consenter to which there is no connection.
-    void ReportUnreachable();
+    void ReportUnreachable() override;
 
-    /// Turns @p verdict, which is on a configuration, into a refusal if too few of the new
-    /// consenters are alive (chain.go, ValidateConsensusMetadata).
-    void CheckQuorum(EnvelopeVerdict& verdict) const;
+    /// Refuses a configuration if too few of its consenters are alive (chain.go,
+    /// ValidateConsensusMetadata).
+    std::string CheckConfig(const SharedBytes& envelope) const override;
 
-    bool IsErrored() const; //!< it knows no leader, and there are more than two consenters
-    bool IsLeader() const;
-    RaftStatus GetStatus() const;
+    bool IsErrored() const override; //!< it knows no leader, and there are more than two consenters
+    bool IsLeader() const override;
+    std::size_t CountVoters() const override;
 
     /// @return envelopes that nobody but this node has: in the cutter, or cut and not proposed, and
     /// what other orderers have acknowledged on its behalf.
-    uint64_t GetUnsharedCount() const;
+    uint64_t GetUnsharedCount() const override;
 
-    uint64_t GetMemoryBytes() const; //!< [B] of envelopes and of the Raft log
+    uint64_t GetMemoryBytes() const override; //!< [B] of envelopes and of the Raft log
 
   private:
     using Entries = std::shared_ptr<const RaftEntries>;
@@ -122,6 +100,7 @@ class RaftChain
 
     // The loop.
     bool IsFresh() const;
+    void Enqueue(Submission submission);
     void Next();
     void Begin(Time cost, std::function<void()> task);
     void Done();
@@ -153,6 +132,7 @@ class RaftChain
     void WritePulled(const OrderedBlock& block, std::function<void()> next);
     void Configure();
     bool Send(const RaftMessage& message, const SharedBytes& metadata);
+    RaftMessage Equivocate(RaftMessage message);
 
     const OrdererContext& m_context;
     OrdererCluster& m_cluster;
@@ -187,6 +167,8 @@ class RaftChain
     uint64_t m_unproposed{0};                   //!< envelopes cut and not proposed
     uint64_t m_nextNumber{0};                   //!< of the block to cut
     SharedBytes m_nextPrevious;                 //!< hash that it names
+
+    std::map<uint64_t, SharedBytes> m_twins; //!< hashes of the false blocks sent, by number
 
     std::unique_ptr<BlockPuller> m_puller;
     uint64_t m_applied{0};     //!< Raft index

@@ -12,6 +12,7 @@
 #include "peer-channel.h"
 #include "peer-runtime.h"
 
+#include "ns3/bft-consenters.h"
 #include "ns3/fabric-message.h"
 
 #include <algorithm>
@@ -259,11 +260,74 @@ GatewayService::HandleSubmit(const SharedBytes& bytes, const Call& call)
         return;
     }
     auto orderers = channel->SelectOrderers(m_directory.GetOrderers());
+    const auto envelope = EncodeMessage(request.prepared_transaction());
+    if (channel->GetConfig().IsBft())
+    {
+        m_runtime.Run(m_runtime.costs.gatewaySubmit,
+                      [this, envelope, orderers, call] { SubmitToAll(envelope, orderers, call); });
+        return;
+    }
     m_runtime.Shuffle(orderers);
     m_runtime.Run(m_runtime.costs.gatewaySubmit,
-                  [this, envelope = EncodeMessage(request.prepared_transaction()), orderers, call] {
-                      Submit(envelope, orderers, call);
-                  });
+                  [this, envelope, orderers, call] { Submit(envelope, orderers, call); });
+}
+
+void
+GatewayService::SubmitToAll(const SharedBytes& envelope,
+                            const std::vector<uint32_t>& orderers,
+                            const Call& call)
+{
+    if (orderers.empty())
+    {
+        call->Fail(GrpcCode::UNAVAILABLE, "no orderer nodes available");
+        return;
+    }
+
+    struct Tally
+    {
+        std::size_t accepted{0};
+        std::size_t failed{0};
+    };
+
+    const auto tally = std::make_shared<Tally>();
+    const auto quorum = CountBftQuorum(orderers.size());
+    const auto spare = orderers.size() - quorum;
+    for (const auto index : orderers)
+    {
+        const auto* orderer = &m_directory.GetOrderers()[index];
+        const auto fail = [call, tally, spare, orderer](const std::string& error) {
+            call->AddDetail(*orderer, error);
+            if (++tally->failed == spare + 1)
+            {
+                const std::string message = "insufficient number of orderers could successfully "
+                                            "process transaction to satisfy quorum requirement";
+                call->FailWithDetails(GrpcCode::UNAVAILABLE, message, message);
+            }
+        };
+        const auto stream = m_directory.Broadcast(index, m_runtime.settings.broadcastTimeout);
+        stream->SetMessageCallback(
+            m_runtime.Guard([stream, call, tally, quorum, fail](const SharedBytes& message) {
+                fabric::BroadcastResponse response;
+                stream->End({GrpcCode::CANCELLED, ""}); // Fabric's call ends with its context
+                const bool isAccepted =
+                    DecodeMessage(response, message) &&
+                    (response.status() == fabric::SUCCESS ||
+                     (response.status() == fabric::SERVICE_UNAVAILABLE &&
+                      response.info() == "failed to submit request: request already exists"));
+                if (!isAccepted)
+                {
+                    fail("received unsuccessful response from orderer: status=" +
+                         fabric::Status_Name(response.status()) + ", info=" + response.info());
+                }
+                else if (++tally->accepted == quorum)
+                {
+                    call->Reply(EncodeMessage(fabric::SubmitResponse()));
+                }
+            }));
+        stream->SetEndedCallback(m_runtime.Guard(
+            [fail](const GrpcStatus& status) { fail(status.IsOk() ? "EOF" : status.message); }));
+        stream->Send(envelope);
+    }
 }
 
 void

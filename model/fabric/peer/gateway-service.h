@@ -53,6 +53,16 @@ class GatewayService
     void HandleEndorse(const SharedBytes& request, const Call& call);
     void HandleSubmit(const SharedBytes& request, const Call& call);
     void Submit(const SharedBytes& envelope, std::vector<uint32_t> orderers, const Call& call);
+
+    /**
+     * Sends @p envelope to all @p orderers of a BFT channel, and answers as soon as a quorum has
+     * accepted it or no longer can. The broadcasts outlive the call, up to the broadcast timeout.
+     * Source: Hyperledger Fabric v3.1.4, internal/pkg/gateway/submit.go (submitBFT).
+     */
+    void SubmitToAll(const SharedBytes& envelope,
+                     const std::vector<uint32_t>& orderers,
+                     const Call& call);
+
     void HandleCommitStatus(const SharedBytes& request, const Call& call);
     void AwaitCommit(PeerChannel& channel, const std::string& transaction, const Call& call);
     void HandleEvents(Ptr<GrpcStream> stream);

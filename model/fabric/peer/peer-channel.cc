@@ -243,15 +243,38 @@ PeerChannel::VerifyBlock(const fabric::Block& block, Time& cost)
     const auto header = EncodeBlockHeader(block.header().number(),
                                           block.header().previous_hash(),
                                           block.header().data_hash());
+    // BFT orderers name themselves by their ids in the configuration, and an unknown id is passed
+    // over (Hyperledger Fabric v3.1.4, protoutil/blockutils.go, BlockSignatureVerifier).
     std::vector<SignedBytes> signatures;
     for (const auto& signature : metadata.signatures())
     {
-        fabric::SignatureHeader signer;
-        if (DecodeMessage(signer, signature.signature_header()))
+        const bool isById = GetConfig().IsBft() && signature.signature_header().empty() &&
+                            !signature.identifier_header().empty();
+        const auto& naming = isById ? signature.identifier_header() : signature.signature_header();
+        std::optional<SharedBytes> signer;
+        if (isById)
         {
-            signatures.push_back({SharedBytes(std::string_view(signer.creator())),
-                                  SharedBytes(std::string_view(
-                                      metadata.value() + signature.signature_header() + header)),
+            fabric::IdentifierHeader identifier;
+            if (!DecodeMessage(identifier, naming))
+            {
+                return "the identifier header of a signature is malformed";
+            }
+            if (const auto* consenter = GetConfig().bft.Find(identifier.identifier()))
+            {
+                fabric::SerializedIdentity identity;
+                identity.set_mspid(consenter->mspId);
+                identity.set_id_bytes(consenter->identity.ToString());
+                signer = EncodeMessage(identity);
+            }
+        }
+        else if (fabric::SignatureHeader named; DecodeMessage(named, naming))
+        {
+            signer = SharedBytes(std::string_view(named.creator()));
+        }
+        if (signer)
+        {
+            signatures.push_back({*signer,
+                                  SharedBytes(std::string_view(metadata.value() + naming + header)),
                                   SharedBytes(std::string_view(signature.signature()))});
         }
     }

@@ -9,6 +9,7 @@
 #include "ns3/cause-observer.h"
 #include "ns3/inet-socket-address.h"
 #include "ns3/linux-tcp-socket.h"
+#include "ns3/network-cuts.h"
 #include "ns3/prefetch.h"
 
 #include <algorithm>
@@ -25,6 +26,13 @@ namespace
 {
 
 constexpr uint64_t PIECE = 16384; //!< [B] that a program reads at a time, and a record of TLS
+
+/// @return whether segments get through on @p route, and their acknowledgements back.
+bool
+IsPassable(const FlowNetwork& network, const FlowNetwork::Route& route)
+{
+    return network.Carries(route.from, route.to) && !NetworkCuts::Separates(route.from, route.to);
+}
 
 } // namespace
 
@@ -188,7 +196,8 @@ FlowChannel::Abort()
         return;
     }
     Ptr<FlowChannel> other(m_other);
-    if (other && !m_settings->network->Carries(m_route.from, m_route.to))
+    if (other && (!m_settings->network->Carries(m_route.from, m_route.to) ||
+                  NetworkCuts::Drops(m_route.from, m_route.to)))
     {
         other->m_isForgotten = true;
     }
@@ -230,7 +239,7 @@ FlowChannel::DoDispose()
 bool
 FlowChannel::Stall()
 {
-    if (!m_isStalled && !m_settings->network->Carries(m_route.from, m_route.to))
+    if (!m_isStalled && !IsPassable(*m_settings->network, m_route))
     {
         m_isStalled = true;
         if (auto* causes = CauseObserver::Get())
@@ -277,7 +286,7 @@ FlowChannel::Retransmit(uint32_t attempt, Steps wait)
         }
         End(CloseReason::TIMED_OUT);
     }
-    else if (m_settings->network->Carries(m_route.from, m_route.to))
+    else if (IsPassable(*m_settings->network, m_route))
     {
         m_isStalled = false;
         if (auto* causes = CauseObserver::Get())

@@ -8,6 +8,7 @@
 
 #include "ns3/cause-observer.h"
 #include "ns3/direct-simulator.h"
+#include "ns3/network-cuts.h"
 #include "ns3/prefetch.h"
 
 #include <algorithm>
@@ -159,7 +160,7 @@ FlowNetwork::Send(const Route& route, const Train& train)
 {
     const uint32_t from = route.from;
     const uint32_t to = route.to;
-    if (!Carries(from, to))
+    if (!Carries(from, to) || NetworkCuts::Drops(from, to))
     {
         m_nodes[from].traffic.sent += static_cast<int64_t>(train.total);
         if (auto* radio = FindRadio(from)) // it tries all the same

@@ -11,6 +11,7 @@
 #include "ns3/cause-observer.h"
 #include "ns3/inet-socket-address.h"
 #include "ns3/linux-tcp-socket.h"
+#include "ns3/network-cuts.h"
 #include "ns3/simulator.h"
 #include "ns3/uinteger.h"
 
@@ -137,7 +138,8 @@ FlowTransport::Ask(Ptr<FlowChannel> client, uint16_t port, uint32_t attempt)
     if (!isLost)
     {
         const auto passage = network.Send(from, to, {1, HANDSHAKE, HANDSHAKE, HANDSHAKE});
-        isLost = passage.lost > 0 || network.Draw(network.GetLoss(to, from));
+        isLost = passage.lost > 0 || NetworkCuts::Drops(to, from) ||
+                 network.Draw(network.GetLoss(to, from));
         if (!isLost)
         {
             if (auto* causes = CauseObserver::Get())

@@ -6,6 +6,8 @@
 
 #include "ip-switch.h"
 
+#include "ns3/ipv4-address.h"
+#include "ns3/network-cuts.h"
 #include "ns3/packet.h"
 
 #include <algorithm>
@@ -23,10 +25,13 @@ namespace
 // EtherTypes: IEEE 802 Numbers registry; header layouts: RFC 791, section 3.1; RFC 8200, section 3.
 constexpr uint16_t ETHERTYPE_IPV4 = 0x0800;
 constexpr uint16_t ETHERTYPE_IPV6 = 0x86DD;
+constexpr uint32_t IPV4_SOURCE = 12;      //!< [B] offset in the header
 constexpr uint32_t IPV4_DESTINATION = 16; //!< [B] offset in the header
 constexpr uint32_t IPV6_DESTINATION = 24; //!< [B] offset in the header
 constexpr uint32_t IPV4_SIZE = 4;         //!< [B]
 constexpr uint32_t IPV6_SIZE = 16;        //!< [B]
+
+constexpr uint32_t ADDRESS_OF_NODE_0 = 0x0A000001; //!< 10.0.0.1, as FlowNetwork::GetAddress has it
 
 } // namespace
 
@@ -92,6 +97,12 @@ IpSwitch::Forward(Ptr<NetDevice> device,
     uint8_t header[IPV6_DESTINATION + IPV6_SIZE];
     if ((!ipv6 && protocol != ETHERTYPE_IPV4) ||
         packet->CopyData(header, offset + size) != offset + size)
+    {
+        return false;
+    }
+    if (!NetworkCuts::IsWhole() && !ipv6 &&
+        NetworkCuts::Drops(Ipv4Address::Deserialize(header + IPV4_SOURCE).Get() - ADDRESS_OF_NODE_0,
+                           Ipv4Address::Deserialize(header + offset).Get() - ADDRESS_OF_NODE_0))
     {
         return false;
     }

@@ -262,8 +262,8 @@ TEST(ScenarioLedger, OrganizationsGatewaysAndFaultsNameWhatIsThere)
               "start at 5s, got '5s'");
     EXPECT_EQ(ErrorOf(MINIMAL_LEDGER + "faults: [{ type: tamper-key }]\n"),
               "f.yaml:3: faults[].type: expected add-consenter, compromise, crash, expire, "
-              "forge-endorsement, link-down, remove-consenter, replay, restart or revoke, got "
-              "'tamper-key' (it is a fault of keyVerification)");
+              "forge-endorsement, link-down, partition, remove-consenter, replay, restart or "
+              "revoke, got 'tamper-key' (it is a fault of keyVerification)");
 }
 
 TEST(ScenarioLedger, AFaultHappensToEveryNodeOfItsKindThatItsGlobMatches)

@@ -147,10 +147,11 @@ class Draw:
         return {"hosts": hosts, "network.links": links, "network.topology": sites, "faults": lambda: self.outages(nodes)}
 
     def outages(self, nodes: list[str]) -> list[dict[str, Any]]:
-        """Crashes, restarts and links that go down, of these nodes."""
+        """Crashes, restarts, links that go down and partitions, of these nodes."""
         faults = []
         for _ in range(self.source.randint(1, 3)):
-            kind, at = self.source.choice(("crash", "restart", "link-down")), self.source.choice((0, 0.1, 1, 3, 10))
+            kind = self.source.choice(("crash", "restart", "link-down", "partition"))
+            at = self.source.choice((0, 0.1, 1, 3, 10))
             faults.append({"type": kind, "at": f"{at}s", "node": self.victims(nodes)})
             if kind != "restart" and self.chance(0.7):
                 faults[-1]["until"] = f"{at + self.source.choice((0.5, 5, 30))}s"

@@ -214,6 +214,66 @@ TEST_F(ConfigUpdateTest, RefusesBytesThatAreNoUpdate)
     EXPECT_EQ(ConfigValidator::FromBlock(SharedBytes("\xff")), nullptr);
 }
 
+class BftConfigUpdateTest : public ConfigUpdateTest
+{
+  protected:
+    BftConfigUpdateTest()
+    {
+        m_config.ordererType = "BFT";
+        m_config.bft.options.viewChangeTimeout = Seconds(9);
+        for (uint32_t id = 1; id <= 4; id++)
+        {
+            const auto name = "orderer" + std::to_string(id);
+            const auto signer =
+                m_consortium.orderer.Issue(name, FabricRole::ORDERER, m_consortium.crypto);
+            fabric::SignatureHeader header;
+            fabric::SerializedIdentity identity;
+            header.ParseFromString(signer.MakeSignatureHeader());
+            identity.ParseFromString(header.creator());
+            const SharedBytes pem(identity.id_bytes());
+            m_config.bft.consenters.push_back({id, {name, 7050}, identity.mspid(), pem, pem, pem});
+        }
+        m_validator = ConfigValidator::FromBlock(
+            m_config.MakeGenesisBlock(0, SharedBytes(std::string(24, 'n'))));
+    }
+};
+
+TEST_F(BftConfigUpdateTest, ChangesTheBatchSizeAndKeepsTheRest)
+{
+    m_config.batchSize.maxMessageCount = 10;
+
+    ASSERT_TRUE(m_validator->Apply(Propose(m_config, {&m_ordererAdmin}).config));
+
+    const auto& config = m_validator->GetConfig();
+    EXPECT_TRUE(config.IsBft());
+    EXPECT_EQ(config.batchSize.maxMessageCount, 10);
+    EXPECT_EQ(config.bft.options.viewChangeTimeout, Seconds(9));
+    EXPECT_EQ(config.bft.FindId("orderer3"), 3);
+}
+
+TEST_F(BftConfigUpdateTest, RefusesChangesOfMembershipAndMigration)
+{
+    auto fewer = m_config;
+    fewer.bft.consenters.pop_back();
+    const auto removal = Propose(fewer, {&m_ordererAdmin});
+    EXPECT_EQ(removal.error, "changes of membership (ConsenterMapping) are not simulated with BFT");
+    EXPECT_TRUE(removal.config.IsEmpty());
+
+    m_config.ordererType = "etcdraft";
+    const auto migration = Propose(m_config, {&m_ordererAdmin});
+    EXPECT_EQ(migration.error, "migration from the orderer type BFT to etcdraft is not simulated");
+    EXPECT_TRUE(migration.config.IsEmpty());
+}
+
+// SmartBFT, pkg/types/config.go: a request is forwarded before it is complained of.
+TEST_F(BftConfigUpdateTest, RefusesOptionsThatSmartBftRefuses)
+{
+    m_config.bft.options.requestForwardTimeout = Seconds(21);
+
+    EXPECT_EQ(Propose(m_config, {&m_ordererAdmin}).error,
+              "the update leads to no valid configuration");
+}
+
 } // namespace
 } // namespace iotledger
 } // namespace ns3

@@ -1,0 +1,101 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""What each lie of compromised orderers achieved, judged by the transactions that were endorsed while it lasted."""
+
+from __future__ import annotations
+
+import math
+from typing import TYPE_CHECKING, Iterator, NamedTuple
+
+import pandas as pd
+
+from .._base.described import FAULTS
+from .._base.text import human, listed, noun, print_table
+from .._figures.report_page import MAX_ROWS, Section, Table
+
+if TYPE_CHECKING:
+    from .tables import Tables
+
+BEGAN, ENDED = "compromise", "compromise-ended"
+FORKS = ("fork", "forked")  # the events of orderers and of peers
+# A lie has delayed transactions if one waited this many times as long as any did before the first fault.
+NOTICEABLE = 2.0
+STOPPED = "stopped"
+TITLE = "what each lie achieved, in the first run"
+COLUMNS = ("time [s]", "orderers", "lie", "result")
+
+
+class Lie(NamedTuple):
+    """A lie that one or more orderers began to tell at the same time, and its effects."""
+
+    time: float  # [s] from the start of the load
+    orderers: list[str]
+    detail: str
+    has_forked: bool
+    lost: int  # acknowledged transactions that no peer has
+    refused: int  # transactions whose Submit failed, and that no peer has
+    unconfirmed: int  # transactions that were committed, but whose clients got an error or gave up
+    delay: float  # [s] by which the longest wait for a commit exceeded that before the first fault; 0 if unnoticeable
+    sent: int  # transactions that were endorsed while it lasted
+
+    @property
+    def verdict(self) -> str:
+        """Its effects in words."""
+        effects = ["fork"] * self.has_forked
+        effects += [f"{count:,} {noun(count, 'transactions')} {word}"
+                    for count, word in ((self.lost, "lost"), (self.refused, "refused"),
+                                        (self.unconfirmed, "committed but unconfirmed")) if count]
+        effects += [f"delayed by {'at least' if self.unconfirmed else 'up to'} {human(self.delay, 's')}"] * (
+            self.delay > 0)
+        return ", ".join(effects) or (STOPPED if self.sent else "no transaction was sent")
+
+
+def of_run(tables: Tables, point: int, run: int) -> list[Lie]:
+    """The lies of one run, in order of time."""
+    events, transactions, unconfirmed = (rows[(rows["point"] == point) & (rows["run"] == run)] for rows in (
+        tables.events, tables.transactions, tables.unconfirmed))
+    told = events[(events["event"] == BEGAN) & events["node"].str.startswith("orderer")]
+    changes = events[events["event"].isin((BEGAN, ENDED))]
+    forks = events.loc[events["event"].isin(FORKS), "time_s"]
+    # A client that gave up on a transaction that was committed has waited at least that long.
+    committed = pd.concat([transactions.loc[transactions["committed_s"].notna(), ["endorsed_s", "end_s"]],
+                           unconfirmed.loc[unconfirmed["block"].notna(), ["endorsed_s", "end_s"]]])
+    waits = committed["end_s"] - committed["endorsed_s"]
+    before = waits[committed["end_s"] < events.loc[events["event"].isin(FAULTS), "time_s"].min()]
+    usual = before.max() if len(before) else waits.median()
+    found = []
+    for (begin, detail), own in told.groupby(["time_s", "detail"]):
+        later = changes[(changes["time_s"] > begin) & changes["node"].isin(own["node"])]
+        end = later.groupby("node")["time_s"].min().reindex(own["node"]).fillna(math.inf).max()
+        following = min(told.loc[told["time_s"] >= end, "time_s"], default=math.inf)  # a fork may show only later
+        outcomes = unconfirmed.loc[unconfirmed["endorsed_s"].between(begin, end), "outcome"]
+        longest = waits[committed["endorsed_s"].between(begin, end)].max()
+        found.append(Lie(own["time"].iloc[0], list(own["node"]), detail, bool(forks.between(begin, following).any()),
+                         int((outcomes == "lost").sum()), int((outcomes == "refused").sum()),
+                         int((outcomes == "committed").sum()),
+                         float(longest - usual) if longest > NOTICEABLE * usual else 0.0,
+                         int(transactions["endorsed_s"].between(begin, end).sum())))
+    return found
+
+
+def _table(tables: Tables) -> Table:
+    runs = tables.events[tables.events["event"] == BEGAN].groupby("point")["run"].min()
+    rows = [[*tables.values[point], f"{lie.time:.1f}", listed(lie.orderers), lie.detail, lie.verdict]
+            for point, run in runs.items() for lie in of_run(tables, point, run)]
+    head = [*tables.names, *COLUMNS]
+    return Table(head, rows[:MAX_ROWS], len(head))
+
+
+def print_lies(tables: Tables) -> None:
+    """Prints a row for each lie; nothing without one."""
+    if (table := _table(tables)).rows:
+        print_table(TITLE, table.head, table.rows, texts=table.head)
+
+
+def show(tables: Tables) -> Iterator[Section]:
+    """The same in the report."""
+    if (table := _table(tables)).rows:
+        yield Section("Lies of orderers", "The result of each lie in the first run. It covers the transactions that "
+                      "were endorsed while the lie lasted, and so includes the effects of other faults at that time. "
+                      "A delay is relative to the longest wait for a commit before the first fault.", tables=[table])

@@ -1,0 +1,93 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The simulator compared with a real Fabric 3.1.4: a quick part of `reproduce validation`."""
+
+import io
+
+import iotledger as il
+import pytest
+from iotledger import cli
+from iotledger.reproduce import fabric_3, fabric_3_faults, fabric_3_runs
+
+HEADER = "run,ordering,orderers,BatchTimeout,MaxMessageCount,load,in_flight,n,tx_per_block\n"
+
+
+def compare(out, *names):
+    experiments = [own for own in fabric_3_runs.read_experiments() if own.name in names]
+    assert [own.use for own in experiments] == ["check"] * len(names)
+    return {(row.source, row.item): row for row in fabric_3.compare(experiments, out, 1, repetitions=1)}
+
+
+def test_repeats_of_a_run_have_the_same_settings():
+    experiments = {own.name: own for own in fabric_3_runs.read_experiments()}
+
+    assert [run["run"] for run in experiments["raft4-k100"].runs] == ["raft4-k100", "raft4-r2-k100"]
+    assert len(experiments["alt-bft4-full10"].runs) == 4
+    assert set(fabric_3_runs.FITTED) <= set(experiments)
+    for own in experiments.values():
+        settings = ("ordering", "orderers", "load", "in_flight", "rate", *fabric_3_runs.KEYS.values())
+        assert len({tuple(str(run.get(column)) for column in settings) for run in own.runs}) == 1, own.name
+        assert len(own.arrivals) in (0, own.settings["n"])
+
+
+def test_counts_and_sizes_of_raft_are_as_measured(tmp_path):
+    rows = compare(tmp_path, "raft4-5tps", "raft4-d25-lone")
+
+    exact = [row for row in rows.values() if row.limit_percent == fabric_3.EXACT_PERCENT]
+    assert {row.item for row in exact} == {
+        own.name for own in fabric_3.QUANTITIES.values() if own.limit == fabric_3.EXACT_PERCENT}
+    assert [row for row in exact if not row.holds] == []
+    assert rows["raft4-d25-lone", "latency beyond the batch timeout"].holds
+
+
+def test_saturated_raft_is_as_fast_as_measured(tmp_path):
+    rows = compare(tmp_path, "alt-raft4-full10")
+
+    for item in ("throughput", "latency, mean", "CPU per transaction, peer"):
+        assert rows["alt-raft4-full10", item].holds, item
+
+
+def test_failover_of_raft_is_as_measured(tmp_path):
+    rows = fabric_3_faults.compare(tmp_path, 1, ["f-raft4-kill-leader-b"])
+    stream = io.StringIO()
+    fabric_3_faults.print_results(rows, stream)
+
+    assert "4 of 4 values are within their tolerance" in stream.getvalue()
+
+
+def test_own_runs_are_compared(tmp_path, capsys):
+    (tmp_path / "summary.csv").write_text(HEADER + "mine,Raft,3,1s,5,closed,10,20,5\n", encoding="utf-8")
+
+    assert cli.main(["reproduce", "validation", "--runs", str(tmp_path), "--out", str(tmp_path / "out")]) == 0
+    assert "1 of 1 values of runs that were not fitted" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize("row, message", [
+    ("mine,Kafka,3,1s,5,closed,10,20,5", "row 2: ordering: expected one of Raft, BFT"),
+    ("mine,Raft,3,1s,5,poisson,,20,5", "row 2: rate: expected a number above 0"),
+    ("my run,Raft,3,1s,5,closed,10,20,5", "row 2: run: expected a name"),
+    ("mine,Raft,3,soon,5,closed,10,20,5", "row 2: fabric.BatchTimeout: expected"),
+])
+def test_a_wrong_row_is_refused(row, message, tmp_path, capsys):
+    (tmp_path / "summary.csv").write_text(HEADER + row + "\n", encoding="utf-8")
+
+    assert cli.main(["reproduce", "validation", "--runs", str(tmp_path), "--out", str(tmp_path / "out")]) == 2
+    assert message in capsys.readouterr().err
+
+
+def test_each_follower_refuses_one_envelope_at_once_when_the_leader_has_died(tmp_path):
+    """orderer/common/cluster/rpc.go: a broken stream reports EOF, one that cannot be opened reports nothing.
+
+    In the real run f-raft4-kill-leader-b, the first Submit failed after 6 ms, and the following ones took 7.0 s.
+    """
+    scenario = fabric_3_runs.make_network("failover", "Raft", 4, {
+        "txNumber": 45, "rateControl": {"type": "fixed-rate", "opts": {"tps": 5}}})
+    scenario.set("faults", [{"type": "crash", "node": "leader", "at": "7.1s"}]).set("results.interval", "10s")
+
+    table = il.run(scenario, out=tmp_path / "out").transactions.sort_values("id")
+
+    first, later = table.iloc[36], table.iloc[37:]
+    assert (first["code"], first["latency_s"] < 0.05) == ("UNAVAILABLE", True)
+    assert (later["code"] == "VALID").all()
+    assert (later["ordered_s"] - later["endorsed_s"]).between(7, 7.1).all()

@@ -1,0 +1,112 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""A partition separates two groups that each stay connected, by packets and by messages."""
+
+import iotledger as il
+import pytest
+
+pytestmark = pytest.mark.filterwarnings("ignore")
+both = pytest.mark.parametrize("fidelity", ["packet", "message"])
+
+PLANT = """
+network:
+  topology:
+    type: sites
+    delays: 5ms
+    sites: [{ name: field, nodes: [publisher1, publisher2] }, { name: office, nodes: "*" }]
+mqtt: { keepAlive: 10s }
+traffic: { duration: 60s, publishers: { count: 3, interval: 1s } }
+"""
+
+
+def run(fidelity, *faults):
+    return il.run(il.Scenario.parse(PLANT).set("network.fidelity", fidelity).set("faults", list(faults)))
+
+
+def cut(node, at=10, until=40, **fields):
+    return {"type": "partition", "node": node, "at": f"{at}s", "until": f"{until}s", **fields}
+
+
+def others(result):
+    """The events that follow from the faults."""
+    events = result.events
+    return events[~events["event"].str.match("partition|link-down|telemetry-heard") & (events["time_s"] > 10)]
+
+
+def story(result):
+    return list(others(result)[["time_s", "node", "event"]].round(1).itertuples(index=False, name=None))
+
+
+@both
+def test_a_group_of_one_fares_as_with_its_link_down(fidelity):
+    expected = story(run(fidelity, {**cut("publisher1"), "type": "link-down"}))
+
+    assert expected
+    assert story(run(fidelity, cut("publisher1"))) == expected
+
+
+@both
+def test_a_group_stays_connected_within_itself(fidelity):
+    assert story(run(fidelity, cut(["broker", "subscriber*", "publisher[23]"]))) == story(
+        run(fidelity, cut("publisher1")))
+
+
+@both
+def test_nodes_that_do_not_talk_to_each_other_notice_nothing(fidelity):
+    assert story(run(fidelity, cut("publisher1", **{"from": "publisher3"}))) == story(run(fidelity))
+
+
+@both
+def test_overlapping_partitions_last_until_the_last_one_ends(fidelity):
+    overlapping = run(fidelity, cut("publisher1", 10, 20), cut("broker", 15, 40, **{"from": ["publisher1"]}))
+
+    assert story(overlapping) == story(run(fidelity, cut("publisher1")))
+
+
+def losses_of_connection(result):
+    return result.events[result.events["event"] == "connection-lost"].set_index("node")["time_s"]
+
+
+@both
+def test_a_broker_that_hears_nothing_waits_for_one_and_a_half_keep_alives(fidelity):
+    lost = losses_of_connection(run(fidelity, cut("publisher1", oneWay=True)))
+
+    assert 10 + 10 <= lost["publisher1"] <= 10 + 2 * 10  # a PINGREQ within one keep-alive, and one more for the answer
+    assert lost["broker"] >= 10 - 1 + 1.5 * 10  # MQTT 5.0, 3.1.2.10; the last packet came within 1 s of the cut
+
+
+@both
+def test_the_end_of_a_connection_passes_in_the_open_direction(fidelity):
+    lost = losses_of_connection(run(fidelity, cut("broker", oneWay=True, **{"from": "publisher1"})))
+
+    assert lost["broker"] - lost["publisher1"] == pytest.approx(0.005 + 0.005, abs=1e-4)  # its link, and between sites
+
+
+@both
+def test_the_balance_gives_the_partition_as_the_cause_of_losses(fidelity):
+    balance = run(fidelity, cut("field")).balance
+
+    assert "link down" in set(balance["cause"])
+    assert balance.equals(run(fidelity, {**cut("field"), "type": "link-down"}).balance)
+
+
+@pytest.mark.parametrize("kind", ["partition", "crash", "link-down"])
+def test_a_site_stands_for_the_nodes_that_no_earlier_site_has(kind):
+    events = run("message", {**cut("office"), "type": kind}).events
+
+    assert set(events.loc[events["event"] == kind, "node"]) == {"broker", "subscriber1", "publisher3"}
+
+
+def test_an_unknown_other_side_is_refused():
+    with pytest.raises(il.ScenarioError, match=r"faults\[\]\.from: expected a node or a site"):
+        run("message", cut("field", **{"from": "moon"}))
+
+
+def test_a_stepped_run_cuts_off_a_site():
+    with il.Simulation(il.Scenario.parse(PLANT).set("network.fidelity", "message")) as simulation:
+        simulation.run_until("10s")
+        simulation.partition("field", "30s")
+        result = simulation.finish()
+
+    assert story(result) == story(run("message", cut("field")))
