@@ -9,7 +9,6 @@
 
 #include "fabric-smartbft.pb.h"
 
-#include "ns3/block-cutter.h"
 #include "ns3/nstime.h"
 #include "ns3/shared-bytes.h"
 
@@ -26,12 +25,19 @@ namespace iotledger
 
 using BftRequestId = std::string;
 
+/// The oldest requests of a pool. Internal.
+struct BftBatch
+{
+    std::vector<SharedBytes> requests;
+    bool isFull{false}; //!< by count or by bytes
+};
+
 /// A batch of requests that a leader proposes. Equal digests mean equal proposals. Internal.
 struct BftProposal
 {
     fabric::BftProposalFields fields;
     fabric::BftViewMetadata metadata; //!< all zero if it is malformed
-    std::string digest;               //!< SHA-256, in hexadecimal
+    std::string digest; //!< SHA-256, in hexadecimal; of the payload through its hash in the header
 
     static std::shared_ptr<const BftProposal> Make(fabric::BftProposalFields fields);
 
@@ -89,7 +95,7 @@ class BftApplication
     /// Makes a proposal of @p batch, or of its first requests.
     /// @param waited how long the oldest request has been in the pool
     virtual BftProposalPtr Assemble(const fabric::BftViewMetadata& metadata,
-                                    BlockCutter::Batch batch,
+                                    BftBatch batch,
                                     Time waited) = 0;
     /// @return whether @p proposal may follow the last decision, and its requests are valid.
     virtual bool VerifyProposal(const BftProposal& proposal) = 0;

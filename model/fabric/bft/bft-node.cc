@@ -210,7 +210,7 @@ BftNode::Batch()
     }
     m_batchDeadline.reset();
     auto batch = m_pool.GetBatch();
-    if (!batch.envelopes.empty()) // else the first request is larger than a batch, and blocks all
+    if (!batch.requests.empty()) // else the first request is larger than a batch, and blocks all
     {
         m_view->Propose(m_state.application.Assemble(m_view->GetPosition(),
                                                      std::move(batch),

@@ -190,26 +190,22 @@ BftRequestPool::HasFullBatch() const
            m_bytes >= m_options.requestBatchMaxBytes;
 }
 
-BlockCutter::Batch
+BftBatch
 BftRequestPool::GetBatch() const
 {
-    BlockCutter::Batch batch;
+    BftBatch batch{{}, HasFullBatch()};
+    uint64_t bytes = 0;
     for (auto stage = m_stages.rbegin(); stage != m_stages.rend(); ++stage)
     {
         for (const auto& item : *stage)
         {
-            if (batch.bytes + item.request.GetSize() > m_options.requestBatchMaxBytes)
+            bytes += item.request.GetSize();
+            if (bytes > m_options.requestBatchMaxBytes ||
+                batch.requests.size() == m_options.requestBatchMaxCount)
             {
-                batch.reason = BlockCutReason::BYTES;
                 return batch;
             }
-            batch.envelopes.push_back(item.request);
-            batch.bytes += item.request.GetSize();
-            if (batch.envelopes.size() == m_options.requestBatchMaxCount)
-            {
-                batch.reason = BlockCutReason::COUNT;
-                return batch;
-            }
+            batch.requests.push_back(item.request);
         }
     }
     return batch;

@@ -60,7 +60,7 @@ class BftRequestPool
     Expired Expire(Time now);
 
     bool HasFullBatch() const;
-    BlockCutter::Batch GetBatch() const; //!< the oldest requests, which stay in the pool
+    BftBatch GetBatch() const;           //!< its requests stay in the pool
     Time GetOldestArrival() const;       //!< of a pool that is not empty
     std::size_t GetSize() const;         //!< requests
     uint64_t GetBytes() const;           //!< [B]

@@ -25,10 +25,8 @@ BftProposal::Make(fabric::BftProposalFields fields)
         proposal->metadata.Clear();
     }
     const auto sizes = std::to_string(fields.verification_sequence()) + " " +
-                       std::to_string(fields.header().size()) + " " +
-                       std::to_string(fields.metadata().size()) + " ";
-    proposal->digest =
-        SharedBytes(Sha256({sizes, fields.header(), fields.metadata(), fields.payload()})).ToHex();
+                       std::to_string(fields.header().size()) + " ";
+    proposal->digest = SharedBytes(Sha256({sizes, fields.header(), fields.metadata()})).ToHex();
     proposal->fields = std::move(fields);
     return proposal;
 }

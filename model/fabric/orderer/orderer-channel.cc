@@ -6,6 +6,7 @@
 
 #include "orderer-channel.h"
 
+#include "ns3/bft-chain.h"
 #include "ns3/channel-config.h"
 #include "ns3/fabric-signer.h"
 #include "ns3/raft-chain.h"
@@ -128,6 +129,14 @@ OrdererChannel::BecomeConsenter()
 std::unique_ptr<ConsensusChain>
 OrdererChannel::MakeChain()
 {
+    if (m_ledger.GetConfig().IsBft())
+    {
+        return std::make_unique<BftChain>(m_context,
+                                          m_cluster,
+                                          m_observer,
+                                          m_ledger,
+                                          m_files.bftLog);
+    }
     return std::make_unique<RaftChain>(m_context, m_cluster, m_observer, m_ledger, m_files.log);
 }
 

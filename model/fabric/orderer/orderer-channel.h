@@ -24,12 +24,15 @@ namespace ns3
 namespace iotledger
 {
 
+struct BftRecord;
+
 /// @brief What an orderer's disk holds of a channel. Internal.
 struct OrdererFiles
 {
     explicit OrdererFiles(uint64_t blocksInMemory);
 
     RaftStorage log;
+    std::shared_ptr<const BftRecord> bftLog; //!< its last record; null if it is empty
     BlockStore blocks;
     uint64_t joinedAt{0};                  //!< number of the block that it last joined with
     std::vector<RaftConsenter> joinedFrom; //!< that block's consenters, if it is not block 0
