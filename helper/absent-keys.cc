@@ -28,8 +28,14 @@ ExplainAbsentKey(const std::string& section, const std::string& word)
     static const std::vector<std::string> links{"network.link", "network.links[]", "network.trunk"};
     static const std::vector<Absent> all{
         {{"", "fabric"},
-         {"consensus", "consensustype", "orderertype", "bft", "smartbft"},
-         "only Raft is simulated"},
+         {"consensus", "consensustype", "orderertype", "bft", "raft"},
+         "did you mean 'fabric.OrdererType'?"},
+        {{"fabric", "fabric.SmartBFT"},
+         {"leaderrotation", "decisionsperleader"},
+         "leader rotation is not simulated; Fabric 3.1 does not allow it either"},
+        {{"fabric", "fabric.SmartBFT", "fabric.EtcdRaft"},
+         {"consentermapping", "consenters"},
+         "fabric.orderers gives the number of consenters"},
         {{"", "fabric"},
          {"statedatabase", "statedb", "database", "couchdb"},
          "did you mean 'fabric.stateDatabase'?"},

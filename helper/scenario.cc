@@ -6,13 +6,14 @@
 
 #include "scenario.h"
 
-#include "ns3/omissions.h"
 #include "ns3/input-file.h"
+#include "ns3/omissions.h"
 #include "ns3/released-defaults.h"
 #include "ns3/run-length.h"
 #include "ns3/scenario-file.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
+#include "ns3/sweep-defaults.h"
 
 #include <algorithm>
 #include <iterator>
@@ -87,6 +88,8 @@ Scenario::Scenario(ScenarioValue written)
         ofLength.insert(own.begin(), own.end());
         timeLimit = std::max(timeLimit, checked.GetTime("timeLimit"));
     };
+    const auto& shared = m_point->Get<SweepDefaults>();
+    shared.ApplyTo(scenario);
     m_warnings = isPoint ? m_point->GetWarnings() : m_sweep.VisitPoints(scenario, check);
     if (isPoint)
     {
@@ -103,6 +106,7 @@ Scenario::Scenario(ScenarioValue written)
             m_warnings.push_back(line);
         }
     }
+    m_warnings.insert(m_warnings.end(), shared.warnings.begin(), shared.warnings.end());
     const auto& omitted = omissions.GetWarnings();
     m_warnings.insert(m_warnings.end(), omitted.begin(), omitted.end());
     m_warnings.insert(m_warnings.end(), changes.begin(), changes.end());
@@ -157,6 +161,7 @@ Scenario::AtPoint(const std::map<std::string, std::string>& values) const
                  m_written.entries.end(),
                  std::back_inserter(written.entries),
                  [](const ScenarioEntry& entry) { return entry.key != "sweep"; });
+    m_point->Get<SweepDefaults>().ApplyTo(written);
     for (const auto& [key, yaml] : values)
     {
         const auto* swept = m_sweep.FindValue(key, yaml); // names files relative to its own

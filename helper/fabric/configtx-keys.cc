@@ -9,10 +9,10 @@
 #include "ns3/channel-policies.h"
 #include "ns3/configtx-file.h"
 #include "ns3/configtx-section.h"
+#include "ns3/ordering-settings.h"
 #include "ns3/policy-texts.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-file.h"
-#include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/scenario-tree.h"
 #include "ns3/scenario-yaml.h"
@@ -115,22 +115,7 @@ GetLifecycleEndorsement(const ChannelConfig& config)
 ScenarioValue
 Describe(const ChannelConfig& config)
 {
-    using quantity::FormatSize;
-    const auto& batch = config.batchSize;
-    const auto& raft = config.raft;
-    const std::map<std::string, std::string> texts{
-        {"fabric.orderers", std::to_string(raft.consenters.size())},
-        {"fabric.BatchTimeout", quantity::FormatTime(config.batchTimeout)},
-        {"fabric.BatchSize.MaxMessageCount", std::to_string(batch.maxMessageCount)},
-        {"fabric.BatchSize.AbsoluteMaxBytes", FormatSize(batch.absoluteMaxBytes)},
-        {"fabric.BatchSize.PreferredMaxBytes", FormatSize(batch.preferredMaxBytes)},
-        {"fabric.EtcdRaft.TickInterval", quantity::FormatTime(raft.tickInterval)},
-        {"fabric.EtcdRaft.ElectionTick", std::to_string(raft.electionTick)},
-        {"fabric.EtcdRaft.HeartbeatTick", std::to_string(raft.heartbeatTick)},
-        {"fabric.EtcdRaft.MaxInflightBlocks", std::to_string(raft.maxInflightBlocks)},
-        {"fabric.EtcdRaft.SnapshotIntervalSize", FormatSize(raft.snapshotIntervalSize)},
-    };
-    auto scenario = WriteTexts(texts, true);
+    auto scenario = WriteTexts(DescribeOrdering(config), true);
     scenario.PutPath(ORGANIZATIONS, DescribeOrganizations(config));
     scenario.PutPath("fabric.policies.Channel", MakePolicies(config.policies));
     scenario.PutPath("fabric.policies.Orderer", MakePolicies(config.ordererPolicies));

@@ -20,9 +20,9 @@ namespace iotledger
  *
  * The profile gives the organisations (with one peer each, unless `fabric.organizations` names them
  * with more; Org1 is the one whose name in the file is Org1 or Org1MSP), their MSPs and policies,
- * as many orderers as there are consenters, BatchTimeout, BatchSize, the options of EtcdRaft, the
- * policies of the channel and its groups, and access control. Left out: the organisations of the
- * orderers, addresses and capabilities.
+ * the OrdererType, as many orderers as there are consenters, BatchTimeout, BatchSize, the options
+ * of EtcdRaft or SmartBFT, the policies of the channel and its groups, and access control. Left
+ * out: the organisations of the orderers, the ids of consenters, addresses and capabilities.
  *
  * @return the scenario with these keys; the same scenario if it names no file
  * @throws ScenarioError @ingroup iot-ledger

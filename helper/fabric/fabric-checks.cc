@@ -8,6 +8,7 @@
 
 #include "ns3/chaincode-spec.h"
 #include "ns3/fabric-cost-profile.h"
+#include "ns3/ordering-settings.h"
 #include "ns3/profile-warnings.h"
 #include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
@@ -118,23 +119,6 @@ CheckServers(const ScenarioPoint& point, uint64_t servers)
 }
 
 void
-CheckOrdering(const ScenarioPoint& point)
-{
-    const std::string preferred = "fabric.BatchSize.PreferredMaxBytes";
-    const std::string absolute = "fabric.BatchSize.AbsoluteMaxBytes";
-    if (point.GetSize(preferred) > point.GetSize(absolute))
-    {
-        point.Refuse(preferred, "at most AbsoluteMaxBytes, " + point.GetText(absolute));
-    }
-    const std::string election = "fabric.EtcdRaft.ElectionTick";
-    const std::string heartbeat = "fabric.EtcdRaft.HeartbeatTick";
-    if (point.GetCount(election) <= point.GetCount(heartbeat))
-    {
-        point.Refuse(election, "more than HeartbeatTick, " + point.GetText(heartbeat));
-    }
-}
-
-void
 CheckGossip(const ScenarioPoint& point)
 {
     const bool isGossiped =
@@ -200,8 +184,9 @@ CountTransactions(const ScenarioPoint& point, double servers)
                       MOST_TRANSACTIONS,
                       "transactions in all rounds until timeLimit");
     const double length = std::min(seconds, limit.GetSeconds());
+    const auto tick = GetOrdererTickKey(point);
     for (const std::string interval : {"results.interval",
-                                       "fabric.EtcdRaft.TickInterval",
+                                       tick.c_str(),
                                        "fabric.gossip.aliveTimeInterval",
                                        "fabric.gossip.publishStateInfoInterval"})
     {
@@ -275,7 +260,7 @@ CheckLedger(ScenarioPoint& point)
     point.AddWork({0, CountTransactions(point, static_cast<double>(servers))});
     RunLength::WarnOfSamples(point,
                              static_cast<double>(servers),
-                             1 / point.GetTime("fabric.EtcdRaft.TickInterval").GetSeconds());
+                             1 / point.GetTime(GetOrdererTickKey(point)).GetSeconds());
     CheckCosts(point);
 }
 

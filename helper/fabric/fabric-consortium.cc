@@ -6,6 +6,9 @@
 
 #include "fabric-consortium.h"
 
+#include "ns3/abort.h"
+#include "ns3/pem-encoding.h"
+
 #include <algorithm>
 
 namespace ns3
@@ -83,8 +86,14 @@ FabricConsortium::Issue(const std::string& organization,
     {
         AddAttributes(*GetOrganization(organization), FindSpec(organization), name, 1);
     }
-    return std::make_shared<const FabricSigner>(
+    auto signer = std::make_shared<const FabricSigner>(
         m_organizations.at(organization)->Issue(name, role, crypto));
+    if (role == FabricRole::ORDERER)
+    {
+        m_ordererIdentities[name] =
+            SharedBytes(EncodePem("CERTIFICATE", signer->GetIdentity().GetCertificate()));
+    }
+    return signer;
 }
 
 std::shared_ptr<const FabricSigner>
@@ -176,9 +185,28 @@ FabricConsortium::MakeGenesisBlock(const ChannelConfig& base,
     for (std::size_t i = 0; i < orderers.size(); ++i)
     {
         endpoints.push_back(orderers[i] + ":" + std::to_string(port));
-        config.raft.consenters.push_back({{orderers[i], port}, consenterKeys[i], consenterKeys[i]});
+        const auto& key = consenterKeys[i];
+        if (config.ordererType == "etcdraft")
+        {
+            config.raft.consenters.push_back({{orderers[i], port}, key, key});
+            continue;
+        }
+        const auto identity = m_ordererIdentities.find(orderers[i]);
+        NS_ABORT_MSG_IF(identity == m_ordererIdentities.end(), orderers[i] << " has no identity");
+        const auto id = static_cast<uint32_t>(i + 1);
+        config.bft.consenters.push_back(
+            {id, {orderers[i], port}, ordering->GetMspId(), identity->second, key, key});
     }
-    config.ordererAddresses = endpoints;
+    // Hyperledger Fabric v3.1.4, internal/configtxgen/encoder/encoder.go (NewOrdererGroup): BFT
+    // needs the capability V3_0, which allows only the endpoints of organisations.
+    if (config.IsBft())
+    {
+        config.capabilities = {"V3_0"};
+    }
+    else
+    {
+        config.ordererAddresses = endpoints;
+    }
     config.ordererOrganizations.push_back({ORDERER_ORGANIZATION,
                                            ordering->GetDefinition(),
                                            MakeOrdererOrganizationPolicies(ordering->GetMspId()),

@@ -80,7 +80,8 @@ class FabricConsortium
 
     /**
      * @param base settings that do not follow from the organisations: policies, sizes, times
-     * @param orderers names of the ordering nodes, which listen on @p port
+     * @param orderers names of the ordering nodes, which listen on @p port. Any other orderer type
+     * than etcdraft lists the identities that Issue has given them, with ids from 1.
      * @param consenterKeys TLS certificates of the orderers (PEM), in the same order
      * @return the genesis block of a channel, with the organisations that are members
      */
@@ -101,6 +102,7 @@ class FabricConsortium
     std::map<std::string, std::shared_ptr<FabricOrganization>> m_organizations; //!< by name
     CertificateTrust m_tlsTrust; //!< the authorities of all organisations
     Ptr<UniformRandomVariable> m_random;
+    std::map<std::string, SharedBytes> m_ordererIdentities; //!< certificates (PEM) by name
 };
 
 } // namespace iotledger

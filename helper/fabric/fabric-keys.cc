@@ -30,6 +30,11 @@ DescribeFabric()
     const std::vector<std::string> chaincodes{"asset-transfer-basic",
                                               "iot-service-platform",
                                               "key-value"};
+    const std::vector<KeyCondition> withRaft{{"fabric.OrdererType", "etcdraft"}};
+    const auto smartBft = [](const std::string& name, Form form, auto standard, auto help) {
+        return Own("fabric.SmartBFT." + name, form, standard, help)
+            .OnlyWith({{"fabric.OrdererType", "BFT"}});
+    };
     SectionDescription section{"fabric", {}};
     // clang-format off
     section.keys = {
@@ -65,8 +70,14 @@ DescribeFabric()
             "a list of channels such as [mychannel1]",
             "Channels that the organization is a member of. Its peers join them, and its clients "
             "use them. Default: all.").Optional(),
+        Own("fabric.OrdererType", Form::CHOICE, "etcdraft",
+            "Consensus of the ordering service. etcdraft: Raft, which tolerates crashes. BFT: "
+            "SmartBFT, which also tolerates orderers that lie. It needs Fabric 3, so "
+            "fabric.version defaults to 3.1. solo: one orderer without consensus, before Fabric 3.")
+            .WithChoices({"etcdraft", "BFT", "solo"}),
         Own("fabric.orderers", Form::COUNT, "3",
-            "Number of orderers. They use Raft for consensus.")
+            "Number of orderers. To tolerate f faulty orderers, Raft needs 2f + 1 and BFT needs "
+            "3f + 1. With BFT, the default is 4.")
             .UpTo(MOST_SERVERS),
         Own("fabric.channel", Form::TEXT, "mychannel",
             "Name of the channel. Multiple channels are numbered: mychannel1, mychannel2 …"),
@@ -121,7 +132,7 @@ DescribeFabric()
             "/Channel/Application/Writers }. Omitted resources have Fabric's defaults."),
         Own("fabric.BatchTimeout", Form::TIME, "2s",
             "Batch timeout: the maximum time from the first transaction of a block until the block "
-            "is cut.")
+            "is cut. BFT uses fabric.SmartBFT.RequestBatchMaxInterval instead.")
             .AtLeast(MicroSeconds(1)),
         Own("fabric.BatchSize.MaxMessageCount", Form::COUNT, "500",
             "Maximum number of transactions in a block."),
@@ -129,20 +140,68 @@ DescribeFabric()
             "Maximum size of a transaction that an orderer accepts."),
         Own("fabric.BatchSize.PreferredMaxBytes", Form::SIZE, "2MB",
             "Preferred maximum size of a block. A transaction that exceeds it gets a block of its "
-            "own."),
+            "own. BFT ignores this size."),
         Own("fabric.EtcdRaft.TickInterval", Form::TIME, "500ms",
             "Duration of a tick, which is Raft's unit of time.")
+            .OnlyWith(withRaft)
             .AtLeast(MilliSeconds(1)), // every orderer has an event at each tick
         Own("fabric.EtcdRaft.ElectionTick", Form::COUNT, "10",
             "Election timeout: the number of ticks without a message from the leader before a "
-            "follower starts an election."),
+            "follower starts an election.").OnlyWith(withRaft),
         Own("fabric.EtcdRaft.HeartbeatTick", Form::COUNT, "1",
-            "Number of ticks between the leader's heartbeats."),
+            "Number of ticks between the leader's heartbeats.").OnlyWith(withRaft),
         Own("fabric.EtcdRaft.MaxInflightBlocks", Form::COUNT, "5",
             "Maximum number of blocks that the leader has proposed and that have not reached "
-            "consensus yet."),
+            "consensus yet.").OnlyWith(withRaft),
         Own("fabric.EtcdRaft.SnapshotIntervalSize", Form::SIZE, "16MB",
-            "Total size of blocks after which an orderer takes the next Raft snapshot."),
+            "Total size of blocks after which an orderer takes the next Raft snapshot.")
+            .OnlyWith(withRaft),
+        // Defaults: Hyperledger Fabric v3.1.4, internal/configtxgen/genesisconfig/config.go, except
+        // for RequestPoolSize: sampleconfig/configtx.yaml.
+        smartBft("RequestBatchMaxInterval", Form::TIME, "50ms",
+            "Maximum time that the BFT leader waits for a full block. The interval starts at the "
+            "previous decision, not at the first transaction.").AtLeast(MilliSeconds(1)),
+        smartBft("RequestBatchMaxCount", Form::COUNT, "",
+            "Ignored, as in Fabric: fabric.BatchSize.MaxMessageCount overrides it.").Optional(),
+        smartBft("RequestBatchMaxBytes", Form::SIZE, "",
+            "Ignored, as in Fabric: fabric.BatchSize.AbsoluteMaxBytes overrides it.").Optional(),
+        smartBft("RequestMaxBytes", Form::SIZE, "",
+            "Maximum size of a transaction in the request pool. Default: "
+            "fabric.BatchSize.AbsoluteMaxBytes.").Optional(),
+        smartBft("RequestPoolSize", Form::COUNT, "100000",
+            "Maximum number of transactions that wait at an orderer. The default is that of "
+            "Fabric's sample; a configtx.yaml without a SmartBFT section gives 400."),
+        smartBft("RequestForwardTimeout", Form::TIME, "2s",
+            "Time after which a follower forwards a waiting transaction to the leader.")
+            .AtLeast(MilliSeconds(1)),
+        smartBft("RequestComplainTimeout", Form::TIME, "20s",
+            "Time from forwarding a transaction until a follower that still has it asks for a "
+            "view change.").AtLeast(MilliSeconds(1)),
+        smartBft("RequestAutoRemoveTimeout", Form::TIME, "180s",
+            "Time from that complaint until the orderer drops the transaction.")
+            .AtLeast(MilliSeconds(1)),
+        smartBft("ViewChangeResendInterval", Form::TIME, "5s",
+            "Interval at which an orderer repeats its request for a view change.")
+            .AtLeast(MilliSeconds(1)),
+        smartBft("ViewChangeTimeout", Form::TIME, "20s",
+            "Time after which an unfinished view change is abandoned for the next one.")
+            .AtLeast(MilliSeconds(1)),
+        smartBft("LeaderHeartbeatTimeout", Form::TIME, "60s",
+            "Time without a message from the leader after which a follower asks for a view change.")
+            .AtLeast(MilliSeconds(1)),
+        smartBft("LeaderHeartbeatCount", Form::COUNT, "10",
+            "Number of heartbeats that an idle leader sends within LeaderHeartbeatTimeout."),
+        smartBft("CollectTimeout", Form::TIME, "1s",
+            "Time that an orderer waits for the others to report their views, after it has fetched "
+            "missing blocks.").AtLeast(MilliSeconds(1)),
+        smartBft("IncomingMessageBufferSize", Form::COUNT, "200",
+            "Number of consensus messages that can wait to be processed. It is stored in the "
+            "channel configuration, but the simulated buffer has no limit."),
+        smartBft("SyncOnStart", Form::FLAG, "false",
+            "Whether an orderer fetches missing blocks from the others when it starts."),
+        smartBft("SpeedUpViewChange", Form::FLAG, "false",
+            "Whether an orderer joins a view change after f + 1 requests, instead of waiting for a "
+            "quorum."),
         Own("fabric.stateDatabase", Form::CHOICE, "LevelDB",
             "Database for the world state of each peer. CouchDB runs as a process on the peer's "
             "host, and supports rich queries. goleveldb is the name of LevelDB in core.yaml.")

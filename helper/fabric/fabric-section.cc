@@ -16,6 +16,7 @@
 #include "ns3/fabric-release.h"
 #include "ns3/network-section.h"
 #include "ns3/node-group.h"
+#include "ns3/ordering-settings.h"
 #include "ns3/rate-recording.h"
 #include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
@@ -267,6 +268,7 @@ class FabricSection : public Section
 
     void Read(ScenarioPoint& point) const override
     {
+        ChooseOrderingDefaults(point);
         const bool hasPlatform = NeedsPlatformChaincode(point.GetParts());
         const bool gossips = FabricRelease::Get(point.GetText("fabric.version")).gossipsBlocks;
         point.SetDefault("fabric.gossip.blockGossipEnabled", gossips ? "true" : "false");
@@ -316,6 +318,7 @@ class FabricSection : public Section
     {
         PrintWorkload(point.Get<LedgerSettings>(), printed);
         PrintFaultsByNode(point, printed);
+        PrintOrdering(point, printed);
     }
 };
 

@@ -12,6 +12,7 @@
 #include "ns3/fabric-section.h"
 #include "ns3/iot-service-platform.h"
 #include "ns3/key-value-chaincode.h"
+#include "ns3/ordering-settings.h"
 
 namespace ns3
 {
@@ -27,22 +28,7 @@ ChannelConfig
 MakeChannelConfig(const ScenarioPoint& scenario)
 {
     ChannelConfig config;
-    config.batchTimeout = scenario.GetTime("fabric.BatchTimeout");
-    config.batchSize.maxMessageCount =
-        static_cast<uint32_t>(scenario.GetCount("fabric.BatchSize.MaxMessageCount"));
-    config.batchSize.absoluteMaxBytes =
-        static_cast<uint32_t>(scenario.GetSize("fabric.BatchSize.AbsoluteMaxBytes"));
-    config.batchSize.preferredMaxBytes =
-        static_cast<uint32_t>(scenario.GetSize("fabric.BatchSize.PreferredMaxBytes"));
-    config.raft.tickInterval = scenario.GetTime("fabric.EtcdRaft.TickInterval");
-    config.raft.electionTick =
-        static_cast<uint32_t>(scenario.GetCount("fabric.EtcdRaft.ElectionTick"));
-    config.raft.heartbeatTick =
-        static_cast<uint32_t>(scenario.GetCount("fabric.EtcdRaft.HeartbeatTick"));
-    config.raft.maxInflightBlocks =
-        static_cast<uint32_t>(scenario.GetCount("fabric.EtcdRaft.MaxInflightBlocks"));
-    config.raft.snapshotIntervalSize =
-        static_cast<uint32_t>(scenario.GetSize("fabric.EtcdRaft.SnapshotIntervalSize"));
+    ConfigureOrdering(scenario, config);
     const auto& ledger = scenario.Get<LedgerSettings>();
     const std::map<std::string, PolicyDefinitions*> groups{
         {"Application", &config.applicationPolicies},

@@ -204,7 +204,7 @@ def test_the_nodes_and_links_are_those_of_a_run():
 
 
 @pytest.mark.parametrize("scenario, setting, hint", [
-    ("fabric-quickstart", "fabric.consensus=bft", "(only Raft is simulated)"),
+    ("fabric-quickstart", "fabric.consensus=bft", "(did you mean 'fabric.OrdererType'?)"),
     ("fabric-quickstart", "fabric.database=CouchDB", "(did you mean 'fabric.stateDatabase'?)"),
     ("fabric-quickstart", "fabric.organisations=2", "(did you mean 'organizations'?)"),
     ("fabric-quickstart", "fabric.batch_timeout=1s", "(did you mean 'BatchTimeout'?)"),

@@ -7,13 +7,15 @@
 #include "configtx-file.h"
 
 #include "configtx-section.h"
-#include "ns3/name-list.h"
 
+#include "ns3/name-list.h"
 #include "ns3/near-names.h"
 #include "ns3/scenario-error.h"
+#include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace ns3
 {
@@ -143,6 +145,124 @@ ReadRaft(const ConfigtxSection& orderer)
     return raft;
 }
 
+/// @return the section SmartBFT. Fabric has defaults for a missing section, but not for an option
+/// that is missing in it: an orderer then refuses the channel.
+SmartBftOptions
+ReadSmartBft(const ConfigtxSection& orderer)
+{
+    SmartBftOptions options;
+    options.requestBatchMaxCount = options.requestBatchMaxBytes = 0; // BatchSize overrides them
+    if (orderer.Find("SmartBFT") == nullptr)
+    {
+        return options;
+    }
+    const auto section = orderer.Enter("SmartBFT",
+                                       {"RequestBatchMaxCount",
+                                        "RequestBatchMaxBytes",
+                                        "RequestBatchMaxInterval",
+                                        "IncomingMessageBufferSize",
+                                        "RequestPoolSize",
+                                        "RequestForwardTimeout",
+                                        "RequestComplainTimeout",
+                                        "RequestAutoRemoveTimeout",
+                                        "RequestMaxBytes",
+                                        "ViewChangeResendInterval",
+                                        "ViewChangeTimeout",
+                                        "LeaderHeartbeatTimeout",
+                                        "LeaderHeartbeatCount",
+                                        "CollectTimeout",
+                                        "SyncOnStart",
+                                        "SpeedUpViewChange",
+                                        "LeaderRotation",
+                                        "DecisionsPerLeader"});
+    const std::string needed = " above 0 (Fabric has defaults only if all of SmartBFT is missing)";
+    const auto time = [&](const std::string& key) {
+        const auto value = section.GetTime(key, Time());
+        if (!value.IsStrictlyPositive())
+        {
+            section.Refuse(key, "a time" + needed);
+        }
+        return value;
+    };
+    const auto count = [&](const std::string& key) {
+        const auto value = section.GetCount(key, 0);
+        if (value == 0)
+        {
+            section.Refuse(key, "a number" + needed);
+        }
+        return value;
+    };
+    const auto flag = [&section](const std::string& key) {
+        const auto value = quantity::ParseFlag(section.Find(key) ? section.GetText(key) : "false");
+        if (!value)
+        {
+            section.Refuse(key, "true or false");
+        }
+        return *value;
+    };
+    // The numbers are those of Options.Rotation: 0 unspecified, 1 off, 2 on.
+    if (section.Find("LeaderRotation") && !IsAmong(section.GetText("LeaderRotation"), {"0", "1"}))
+    {
+        section.Refuse("LeaderRotation",
+                       "1 (off), because leader rotation is not simulated, and Fabric 3.1 does not "
+                       "allow it either");
+    }
+    options.requestBatchMaxCount = section.GetCount("RequestBatchMaxCount", 0);
+    options.requestBatchMaxBytes = section.GetBytes("RequestBatchMaxBytes", 0);
+    options.requestMaxBytes = section.GetBytes("RequestMaxBytes", 0);
+    options.requestBatchMaxInterval = time("RequestBatchMaxInterval");
+    options.incomingMessageBufferSize = count("IncomingMessageBufferSize");
+    options.requestPoolSize = count("RequestPoolSize");
+    options.requestForwardTimeout = time("RequestForwardTimeout");
+    options.requestComplainTimeout = time("RequestComplainTimeout");
+    options.requestAutoRemoveTimeout = time("RequestAutoRemoveTimeout");
+    options.viewChangeResendInterval = time("ViewChangeResendInterval");
+    options.viewChangeTimeout = time("ViewChangeTimeout");
+    options.leaderHeartbeatTimeout = time("LeaderHeartbeatTimeout");
+    options.leaderHeartbeatCount = count("LeaderHeartbeatCount");
+    options.collectTimeout = time("CollectTimeout");
+    options.syncOnStart = flag("SyncOnStart");
+    options.speedUpViewChange = flag("SpeedUpViewChange");
+    for (const auto& [shorter, longer] :
+         {std::pair("RequestForwardTimeout", "RequestComplainTimeout"),
+          std::pair("RequestComplainTimeout", "RequestAutoRemoveTimeout"),
+          std::pair("ViewChangeResendInterval", "ViewChangeTimeout")})
+    {
+        if (time(shorter) > time(longer))
+        {
+            section.Refuse(shorter,
+                           std::string("at most ") + longer + ", " + section.GetText(longer));
+        }
+    }
+    return options;
+}
+
+BftConsenters
+ReadBft(const ConfigtxSection& orderer)
+{
+    BftConsenters bft;
+    for (const auto& item : orderer.GetList("ConsenterMapping"))
+    {
+        const ConfigtxSection consenter(
+            item,
+            orderer.GetKey("ConsenterMapping"),
+            {"ID", "Host", "Port", "MSPID", "Identity", "ClientTLSCert", "ServerTLSCert"});
+        const auto id = consenter.GetCount("ID", 0);
+        if (id == 0 || bft.Find(id))
+        {
+            consenter.Refuse("ID", "a number above 0 that no other consenter has");
+        }
+        bft.consenters.push_back(
+            {id, ReadAddress(consenter), consenter.GetText("MSPID"), {}, {}, {}});
+    }
+    if (bft.consenters.empty())
+    {
+        orderer.Refuse("ConsenterMapping", "at least one consenter");
+    }
+    bft.options = ReadSmartBft(orderer);
+    return bft;
+}
+
 OrdererBatchSize
 ReadBatchSize(const ConfigtxSection& orderer)
 {
@@ -167,25 +287,26 @@ ReadBatchSize(const ConfigtxSection& orderer)
 void
 ReadOrderer(const ConfigtxSection& profile, ChannelConfig& config)
 {
-    const auto section =
-        profile.Enter("Orderer",
-                      {"OrdererType",
-                       "Addresses",
-                       "BatchTimeout",
-                       "BatchSize",
-                       "MaxChannels",
-                       "Kafka",
-                       "EtcdRaft",
-                       "ConsenterMapping", // of BFT, in Fabric 3; likewise SmartBFT
-                       "SmartBFT",
-                       "Organizations",
-                       "Policies",
-                       "Capabilities"});
-    if (const auto type = section.GetText("OrdererType"); type != RAFT)
+    const auto section = profile.Enter("Orderer",
+                                       {"OrdererType",
+                                        "Addresses",
+                                        "BatchTimeout",
+                                        "BatchSize",
+                                        "MaxChannels",
+                                        "Kafka",
+                                        "EtcdRaft",
+                                        "ConsenterMapping",
+                                        "SmartBFT",
+                                        "Organizations",
+                                        "Policies",
+                                        "Capabilities"});
+    config.ordererType = section.GetText("OrdererType");
+    if (!IsAmong(config.ordererType, {RAFT, "BFT", "solo"}))
     {
         section.Refuse("OrdererType",
-                       type == "BFT" ? RAFT + " (BFT is not modeled yet)"
-                                     : RAFT + ", which replaces solo and kafka from Fabric 2 on");
+                       config.ordererType == "kafka"
+                           ? RAFT + ", which replaces kafka from Fabric 2 on"
+                           : RAFT + ", BFT or solo");
     }
     config.ordererPolicies =
         section.GetPolicies({"Readers", "Writers", "Admins", "BlockValidation"});
@@ -195,7 +316,24 @@ ReadOrderer(const ConfigtxSection& profile, ChannelConfig& config)
     config.batchTimeout = section.GetTime("BatchTimeout", config.batchTimeout);
     config.batchSize = ReadBatchSize(section);
     config.maxChannels = section.GetCount("MaxChannels", 0);
-    config.raft = ReadRaft(section);
+    if (config.ordererType == RAFT)
+    {
+        config.raft = ReadRaft(section);
+    }
+    if (!config.IsBft())
+    {
+        return;
+    }
+    // Hyperledger Fabric v3.1.4, internal/configtxgen/encoder/encoder.go (NewOrdererGroup)
+    if (profile.GetCapabilities({}).count("V3_0") == 0)
+    {
+        profile.Refuse("Capabilities", "V3_0: true, which OrdererType BFT needs");
+    }
+    if (!config.ordererAddresses.empty())
+    {
+        section.Refuse("Addresses", "none with V3_0, which allows only OrdererEndpoints");
+    }
+    config.bft = ReadBft(section);
 }
 
 void

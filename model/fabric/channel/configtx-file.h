@@ -22,10 +22,12 @@ namespace iotledger
  *
  * Certificates are not read: the MSPs of the result have their names only, and the consenters their
  * addresses. What a file leaves out, or says as 0, has Fabric's defaults. Only profiles of
- * application channels ordered by etcdraft can be read.
+ * application channels ordered by etcdraft, BFT or solo can be read. Of the options of SmartBFT,
+ * the two limits of a batch are 0 unless the file has them.
  *
  * Source: Hyperledger Fabric v2.4.3, internal/configtxgen/genesisconfig/config.go (keys and
- * defaults), common/viperutil/config_util.go (sizes), sampleconfig/configtx.yaml.
+ * defaults), common/viperutil/config_util.go (sizes), sampleconfig/configtx.yaml; for BFT, the same
+ * files of v3.1.4.
  * @param source the file, for errors
  * @param ordererProfile that of the orderers' system channel, in files for Fabric before 2.3;
  * empty: the profile itself, or the only one with its consortium

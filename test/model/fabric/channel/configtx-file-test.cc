@@ -255,12 +255,12 @@ TEST(ConfigtxFile, RefusalsNameFileLineKeyAndWhatWasExpected)
          "MaxMesageCount: 10",
          ":60: Profiles.OneOrgChannel.Orderer.BatchSize.MaxMesageCount: expected a key"},
         {"OrdererType: etcdraft",
-         "OrdererType: solo",
-         ": Profiles.OneOrgChannel.Orderer.OrdererType: expected etcdraft, which replaces solo and "
-         "kafka from Fabric 2 on, got 'solo'"},
+         "OrdererType: kafka",
+         ": Profiles.OneOrgChannel.Orderer.OrdererType: expected etcdraft, which replaces kafka "
+         "from Fabric 2 on, got 'kafka'"},
         {"OrdererType: etcdraft",
          "OrdererType: BFT",
-         ".Orderer.OrdererType: expected etcdraft (BFT is not modeled yet), got 'BFT'"},
+         ".Capabilities: expected V3_0: true, which OrdererType BFT needs"},
         {"Port: 7050", "Port: 70500", ".EtcdRaft.Consenters.Port: expected a port from 1 to 65535"},
         {"OR('OrdererMSP.admin')",
          "OR('OrdererMSP.boss')",
@@ -378,7 +378,7 @@ TEST(ConfigtxFile, WhoOrdersMustBeClear)
                        "Trade"),
               "configtx.yaml:115: Profiles.Trade.Orderer: expected this section, or "
               "fabric.ordererProfile as one of Genesis, Other, got 'nothing'");
-    EXPECT_NE(Complain(MakeOldFile(), "Trade", "Solo").find("got 'solo'"), std::string::npos);
+    EXPECT_EQ(ParseConfigtx(MakeOldFile(), "configtx.yaml", "Trade", "Solo").ordererType, "solo");
 }
 
 // The programs of Fabric 2 read YAML by go-yaml 2, where a repeated key overwrites, and put a
