@@ -4,7 +4,7 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
-// Four kinds of plug-ins, registered by name, in a scenario; own-parts.cc shows the other three.
+// Four kinds of plug-ins, registered by name, in a scenario; own-parts.cc shows three others.
 // An application asks for a service at the times of a source of arrivals, and a handler answers.
 // A rate controller paces a workload, and a fault schedule crashes the broker of a sensor for 2 s.
 // The program prints events.csv.

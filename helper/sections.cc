@@ -106,8 +106,8 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             "Affected node, or a list of nodes such as [orderer1, peer1.org2]. A list creates one "
             "fault per entry. A glob such as peer*.org3, a role or the name of a device group "
             "selects all matching nodes to which the fault can apply. If a crash's glob matches "
-            "peers or orderers, only those nodes crash. The value leader selects the Raft leader "
-            "at the time of the fault. The name of a site selects all of its nodes.")
+            "peers or orderers, only those nodes crash. The value leader selects the leading "
+            "orderer at the time of the fault. The name of a site selects all of its nodes.")
             .As(Shape::NAMES),
         Own("faults[].from", Form::TEXT, "",
             "Nodes that a partition separates from those in the field node: names, globs, roles or "

@@ -11,6 +11,7 @@ cpp_examples = [
     ("mqtt-over-radio --radio=6lowpan", "True", "False"),
     ("mtp-four-devices --tamper=1", "True", "False"),
     ("own-chaincode", "True", "False"),
+    ("own-consensus", "True", "False"),
     ("own-load", "True", "False"),
     ("own-parts", "True", "False"),
     ("own-service", "True", "False"),

@@ -7,6 +7,7 @@
 #include "fabric-keys.h"
 
 #include "ns3/fabric-rows.h"
+#include "ns3/own-consensus.h"
 #include "ns3/own-parts.h"
 #include "ns3/scenario-fields.h"
 
@@ -73,8 +74,11 @@ DescribeFabric()
         Own("fabric.OrdererType", Form::CHOICE, "etcdraft",
             "Consensus of the ordering service. etcdraft: Raft, which tolerates crashes. BFT: "
             "SmartBFT, which also tolerates orderers that lie. It needs Fabric 3, so "
-            "fabric.version defaults to 3.1. solo: one orderer without consensus, before Fabric 3.")
-            .WithChoices({"etcdraft", "BFT", "solo"}),
+            "fabric.version defaults to 3.1. solo: one orderer without consensus, before Fabric 3. "
+            "A C++ program can register a consensus of its own.")
+            .WithChoices({"etcdraft", "BFT", "solo"})
+            .OrOwn(OWN_CONSENSUS.kind, "consensusParameters"),
+        OwnParameters("fabric.consensusParameters", "the consensus plug-in"),
         Own("fabric.orderers", Form::COUNT, "3",
             "Number of orderers. To tolerate f faulty orderers, Raft needs 2f + 1 and BFT needs "
             "3f + 1. With BFT, the default is 4.")

@@ -831,8 +831,10 @@ FabricNetwork::InstallAdministrators()
             {
                 administrator->SetAttribute(limit, TimeValue(patience));
             }
-            administrator->SetAttribute("CommitStatusTimeout",
-                                        TimeValue(m_settings.config.batchTimeout + patience));
+            const auto& config = m_settings.config;
+            const Time timer =
+                config.IsBft() ? config.bft.options.requestBatchMaxInterval : config.batchTimeout;
+            administrator->SetAttribute("CommitStatusTimeout", TimeValue(timer + patience));
         }
         m_administrators[channel] = administrator;
     }

@@ -15,6 +15,7 @@
 #include "ns3/fabric-peer-costs.h"
 #include "ns3/ledger-settings.h"
 #include "ns3/module-workers.h"
+#include "ns3/own-consensus.h"
 #include "ns3/pointer.h"
 #include "ns3/run-statistics.h"
 #include "ns3/simulation.h"
@@ -104,6 +105,18 @@ void
 LedgerPart::Install(int64_t stream)
 {
     stream += m_fabric.Install(m_network.topology, m_network.transport, stream);
+    for (const auto& use : m_network.scenario.GetOwnParts())
+    {
+        for (const auto& orderer : m_fabric.GetOrderers())
+        {
+            if (use.kind == OWN_CONSENSUS.kind)
+            {
+                orderer->SetConsensus(use.name, [use](ConsenterSupport& support) {
+                    return OWN_CONSENSUS.Make(use.name, use.parameters, support);
+                });
+            }
+        }
+    }
     stream += InstallWorkload(stream);
     stream += InstallModules(stream);
     if (m_network.scenario.GetText("fabric.stateDatabase") == "CouchDB")

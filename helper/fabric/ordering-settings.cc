@@ -287,6 +287,10 @@ CheckOrdering(ScenarioPoint& point)
         }
         return;
     }
+    if (type.find(':') != std::string::npos) // MODULE:NAME, as other kinds of plug-in have it
+    {
+        point.Refuse(TYPE, "etcdraft, BFT, solo, or a consensus that a C++ program has registered");
+    }
     RefuseMembershipChanges(point);
     if (type == "solo")
     {
@@ -340,7 +344,7 @@ ConfigureOrdering(const ScenarioPoint& point, ChannelConfig& config)
     const auto size = [&point](const std::string& key) {
         return static_cast<uint32_t>(point.GetSize(key));
     };
-    config.ordererType = point.GetText(TYPE) == "solo" ? "etcdraft" : point.GetText(TYPE);
+    config.ordererType = point.GetText(TYPE);
     config.batchTimeout = point.GetTime(BATCH_TIMEOUT);
     config.batchSize = {count(MAX_COUNT), size(ABSOLUTE_BYTES), size(PREFERRED_BYTES)};
     config.raft.tickInterval = point.GetTime(RAFT + "TickInterval");

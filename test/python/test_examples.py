@@ -85,6 +85,24 @@ def test_a_handler_arrivals_a_rate_controller_and_a_fault_schedule_in_cpp_have_t
     assert list(transactions.query("round == 'paced'")["submit_s"].diff()[1:]) == pytest.approx([3, 3], abs=0.01)
 
 
+def test_a_consensus_of_ones_own_decides_in_a_round_trip_and_needs_a_majority(tmp_path):
+    def tables(faults):
+        run("own-consensus", f"--out={tmp_path}", f"--faults={faults}")
+        return (pandas.read_csv(tmp_path / "fixed-leader" / f"{name}.csv") for name in ("blocks", "transactions"))
+
+    blocks, transactions = tables("[]")
+    assert list(transactions["code"]) == ["VALID"] * 40
+    # A message crosses two links of 10 ms.
+    consensus = blocks["agreed_s"] - blocks["cut_s"]
+    assert 0.040 < consensus.min() <= consensus.median() < 0.042
+
+    blocks, _ = tables("[{ type: crash, node: orderer3, at: 0s }]")
+    assert blocks["agreed_s"].notna().sum() > 5 and blocks.dropna(subset=["cut_s"])["agreed_s"].notna().all()
+
+    _, transactions = tables("[{ type: crash, node: [orderer2, orderer3], at: 0s }]")
+    assert "VALID" not in set(transactions["code"])
+
+
 def test_a_service_of_ones_own_answers_each_request_by_its_handler():
     answers = re.findall(r"(\w+): (.+) after \+([\d.]+)ms", run("own-service", "--batchTimeout=300ms"))
 

@@ -26,8 +26,8 @@ FILE = "members.txt.xz"
 COMPILE = ("g++", "-std=c++17", "-fsyntax-only", "-Werror=conversion", "-Werror=narrowing", "-Wno-invalid-offsetof",
            "-Wno-deprecated-declarations", "-fno-diagnostics-show-caret")
 INCLUDE = re.compile(r"^#include .*\n", re.MULTILINE)
-# These show the seven kinds of plug-ins, which must need no private header.
-PROGRAMS = (ROOT / "examples" / "own-parts.cc", ROOT / "examples" / "own-load.cc")
+# These show the eight kinds of plug-ins, which must need no private header.
+PROGRAMS = tuple(ROOT / "examples" / f"own-{name}.cc" for name in ("parts", "load", "consensus"))
 PRELUDE = """\
 #include "ns3/iot-ledger-module.h"
 #include "ns3/ipv4-interface.h"

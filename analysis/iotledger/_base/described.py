@@ -38,9 +38,9 @@ FILE_KEYS = (  # keys that name another file
 )
 
 CODE_KEYS = (  # keys that may name a plug-in
-    "devices.*.program", "fabric.chaincode", "fabric.chaincodes.*.chaincode", "faultSchedule.program",
-    "keyVerification.verification.type", "keyVerification.verification.underlying", "platform.applications[].arrivals",
-    "platform.providers[].handler", "traffic.publishers[].arrivals",
+    "devices.*.program", "fabric.OrdererType", "fabric.chaincode", "fabric.chaincodes.*.chaincode",
+    "faultSchedule.program", "keyVerification.verification.type", "keyVerification.verification.underlying",
+    "platform.applications[].arrivals", "platform.providers[].handler", "traffic.publishers[].arrivals",
 )
 
 # What each type of fault does, by the section that it needs.

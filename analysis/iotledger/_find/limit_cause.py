@@ -12,9 +12,11 @@ from typing import Callable, NamedTuple, Sequence
 from .._base.text import clipped, human, percent
 from .._results.conditions import USED, Clause, used_by
 from .._results.outcome import SENT, Outcome
+from .._subjects.blocks import of_workload
 from .._subjects.load import FAMILIES, FULL, Use
 from .._subjects.outcomes import other_reasons
 from .._subjects.transactions import error_messages
+from .limit_length import Tree, batch_timer
 
 REMEDIES = {
     "cpu": "twice the CPU speed of the {role} hosts",
@@ -29,6 +31,8 @@ REMEDIES = {
 KEYS = {"core": r"hosts\..*\.speed", "link": r"network\..*\.rate", "disk": r"hosts\..*Bandwidth"}  # that these change
 QUEUE, DROPPED = "mqtt.maxQueuedMessages", "dropped by the broker"
 PLAIN_CAUSES = re.compile(f"{DROPPED}|refused|denied|down$|crashed")  # of balance.csv; a timeout has a cause in turn
+BLOCK, POOL = "fabric.BatchSize.MaxMessageCount", "fabric.SmartBFT.RequestPoolSize"
+DECIDING = 0.8  # share of the time that saturated BFT orderers spend from cuts to decisions; the rest is for writing
 NO_PARTS = ("latency", "cpu_time")  # among the times in a summary
 
 
@@ -42,9 +46,10 @@ class Cause(NamedTuple):
 
 
 def find(over: Outcome, under: Outcome | None, broken: Sequence[Clause], probe: Callable[[], Cause | None],
-         key: str = "") -> Cause:
+         key: str, tree: Tree) -> Cause:
     """@param over the trial just beyond the limit @param under that just within it @param broken clauses, in `over`
     @param probe finds by further runs what holds a sender back @param key that is searched
+    @param tree the scenario of `over`
     """
     for clause in broken:
         if clause.quantity in USED and clause.is_upper:
@@ -64,6 +69,8 @@ def find(over: Outcome, under: Outcome | None, broken: Sequence[Clause], probe: 
         # A queue also overflows behind a full window, or under a load that grows it: then that is the cause.
         if key == QUEUE or not (over.growth or (outbox and lost.kind == "queue")):
             return lost
+    if tree.get("fabric", {}).get("OrdererType") == "BFT" and (ordering := _of_bft(over)):
+        return ordering
     if held_back := probe():
         return held_back
     if outbox:
@@ -84,7 +91,7 @@ def find(over: Outcome, under: Outcome | None, broken: Sequence[Clause], probe: 
         if use.peak >= FULL and use.kind in FAMILIES["link"]:  # a large message waits at its sender, not at the link
             return _of_use(use)._replace(
                 text=f"{use.name}, which is saturated intermittently (mean utilization {percent(use.busy)})")
-    return _of_parts(over, {clause.subject.lower() for clause in broken})
+    return _of_parts(over, {clause.subject.lower() for clause in broken}, tree)
 
 
 def of_outbox(use: Use) -> Cause:
@@ -97,6 +104,19 @@ def _of_use(use: Use) -> Cause:
     kind = next((family for family, kinds in FAMILIES.items() if use.kind in kinds), "queue")
     return Cause(kind, f"{use.name}, which is busy {percent(use.busy)} of the time",
                  REMEDIES.get(use.kind, "").format(role=use.role, node=use.node), use)
+
+
+def _of_bft(outcome: Outcome) -> Cause | None:
+    """SmartBFT decides one block at a time, so it can be saturated while all hosts and links are idle."""
+    for _, blocks in of_workload(outcome.tables).dropna(subset=["cut_s", "agreed_s"]).groupby("channel"):
+        deciding = blocks["agreed_s"] - blocks["cut_s"]
+        busy = deciding.sum() / (blocks["agreed_s"].max() - blocks["cut_s"].min())
+        if busy >= DECIDING and (blocks["reason"] == "count").mean() > 0.5:
+            return Cause("queue", f"BFT ordering, which decides one block at a time: most blocks are full "
+                         f"({BLOCK}), and a decision takes {human(deciding.mean(), 's')}", f"twice {BLOCK}")
+    if (outcome.tables.events["event"] == "pool-full").any():
+        return Cause("queue", f"the orderers' request pools, which are full ({POOL})")
+    return None
 
 
 def _of_balance(over: Outcome, under: Outcome | None) -> Cause | None:
@@ -136,7 +156,7 @@ def _of_failures(outcome: Outcome) -> Cause | None:
                  f"{'timeouts: ' if is_late else ''}{percent(share)} end as {end}{reason and f' ({reason})'}")
 
 
-def _of_parts(outcome: Outcome, named: set[str]) -> Cause:
+def _of_parts(outcome: Outcome, named: set[str], tree: Tree) -> Cause:
     """Nothing is full: the step that takes longest. @param named flows that broken clauses are of"""
     rows = outcome.summary
     flows = [flow for flow in outcome.flows if flow.name.lower() in named] or outcome.main
@@ -155,7 +175,7 @@ def _of_parts(outcome: Outcome, named: set[str]) -> Cause:
         return Cause("queue", f"no host or link is saturated, but a queue grows: {text}")
     blocks = outcome.tables.blocks
     if re.search(r"\.cut$|commit|order", part) and len(blocks) and (blocks["reason"] == "timeout").mean() > 0.5:
-        return Cause("time-out", f"the batch timeout (fabric.BatchTimeout), for which blocks wait: {text}")
+        return Cause("time-out", f"the batch timeout ({batch_timer(tree)[0]}), for which blocks wait: {text}")
     return Cause("latency", f"nothing is saturated: {text}")
 
 

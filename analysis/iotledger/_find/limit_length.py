@@ -37,6 +37,14 @@ def has_faults(tree: Tree) -> bool:
     return bool(tree.get("faults") or tree.get("faultSchedule", {}).get("program"))
 
 
+def batch_timer(tree: Tree) -> tuple[str, float]:
+    """The key of the timer that cuts a ledger's blocks, and its value [s]."""
+    fabric = tree["fabric"]
+    if fabric.get("OrdererType") == "BFT":
+        return "fabric.SmartBFT.RequestBatchMaxInterval", number(fabric["SmartBFT"]["RequestBatchMaxInterval"])
+    return "fabric.BatchTimeout", number(fabric["BatchTimeout"])
+
+
 class _Group(NamedTuple):
     """Publishers with periodic or Poisson arrivals."""
 
@@ -87,7 +95,7 @@ def left_out(tree: Tree) -> list[str]:
 
 def of_round(tree: Tree, rate: float, written: float, demand: Demand) -> float:
     """For how long a round has to send [s]. @param rate [1/s] @param written its length in the scenario [s]"""
-    settled = max(SHORTEST, PERIODS * number(tree["fabric"]["BatchTimeout"]),
+    settled = max(SHORTEST, PERIODS * batch_timer(tree)[1],
                   min(SETTLING * demand.latency, MOST_TRANSACTIONS / rate))
     is_whole = has_faults(tree) or not demand.is_steady or any(name in tree for name in ("traffic", "devices"))
     return max(settled, written if is_whole else min(demand.samples / rate, written))

@@ -267,7 +267,8 @@ class Search:
         quick = self._quick.get(over.value, over)
         return limit_cause.find(over.outcome, under.outcome if under else None, over.broken, lambda: limit_probe.find(
             over if quick.holds else quick, self.clauses,
-            lambda variant, name: runner.run([variant], f"trying {{}} without {name}")[0]), self.key.name)
+            lambda variant, name: runner.run([variant], f"trying {{}} without {name}")[0]), self.key.name,
+            over.variant.tree)
 
     def _tell_check(self, best: Trial, runner: Runner) -> str:
         verdict, value = self._verdicts[best.value], self.key.write(best.value)

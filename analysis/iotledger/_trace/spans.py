@@ -16,6 +16,7 @@ UNNAMED = {"computation": "computation", "disk": "disk I/O", "transmission": "tr
            "propagation": "propagation", "queue": "wait for other work", "timer": "timer"}
 # What the timers of a class are for.
 TIMERS = {
+    "BftChain": "SmartBFT timer", "BftSynchronizer": "wait for missing blocks", "ChainSupport": "consensus timer",
     "BlockPuller": "retry delay", "DeviceNode": "sleep", "DirectTransaction": "commit timeout",
     "FabricClient": "client timer", "FaultSchedule": "duration of a fault",
     "GrpcClient": "gRPC reconnect delay", "GrpcConnection": "gRPC timer", "LedgerSubmitter": "retry delay",

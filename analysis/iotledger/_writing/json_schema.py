@@ -68,8 +68,9 @@ def _any_of(forms: list[Schema]) -> Schema:
 def _scalar(form: str, row: Row) -> Schema:
     if row["choices"] or row["own"]:
         values = list(dict.fromkeys(own for text in row["choices"] for own in (yaml.safe_load(text), text)))
+        in_python = row["own"] not in ("", "consensus")  # only a C++ program can register a consensus
         return _any_of([{"enum": values}] * bool(values)
-                       + [PROGRAM if row["own"] == "chaincode" else PLUG_IN] * bool(row["own"]))
+                       + [PROGRAM if row["own"] == "chaincode" else PLUG_IN] * in_python)
     schema = dict(FORMS[form])
     if form in ("count", "number"):
         schema |= {name: json.loads(text) for name, text in zip(("minimum", "maximum"), bounds_of(row)) if text}

@@ -209,6 +209,12 @@ FabricOrderer::AddOrderer(const std::string& name, const Address& address)
     m_addresses[name] = address;
 }
 
+void
+FabricOrderer::SetConsensus(const std::string& type, ConsenterSupport::Maker make)
+{
+    m_context->consensuses[type] = std::move(make);
+}
+
 bool
 FabricOrderer::Join(const SharedBytes& bytes)
 {
@@ -264,7 +270,7 @@ FabricOrderer::Crash()
     }
     for (const auto& [name, channel] : m_channels)
     {
-        const auto lost = channel->GetChain() ? channel->GetChain()->GetUnsharedCount() : 0;
+        const auto lost = channel->GetUnsharedCount();
         if (lost > 0)
         {
             m_messagesLost(name, lost);

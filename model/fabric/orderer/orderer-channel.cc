@@ -7,10 +7,12 @@
 #include "orderer-channel.h"
 
 #include "ns3/bft-chain.h"
+#include "ns3/chain-support.h"
 #include "ns3/channel-config.h"
 #include "ns3/fabric-signer.h"
 #include "ns3/raft-chain.h"
 #include "ns3/simulator.h"
+#include "ns3/solo-chain.h"
 
 #include <utility>
 
@@ -107,6 +109,13 @@ OrdererChannel::GetChain()
     return m_chain.get();
 }
 
+uint64_t
+OrdererChannel::GetUnsharedCount() const
+{
+    return m_chain ? m_chain->GetUnsharedCount() + (m_support ? m_support->GetPendingCount() : 0)
+                   : 0;
+}
+
 bool
 OrdererChannel::IsConsenter(uint64_t last) const
 {
@@ -137,7 +146,21 @@ OrdererChannel::MakeChain()
                                           m_ledger,
                                           m_files.bftLog);
     }
-    return std::make_unique<RaftChain>(m_context, m_cluster, m_observer, m_ledger, m_files.log);
+    const auto& type = m_ledger.GetConfig().ordererType;
+    if (type == "etcdraft")
+    {
+        return std::make_unique<RaftChain>(m_context, m_cluster, m_observer, m_ledger, m_files.log);
+    }
+    m_support =
+        std::make_unique<ChainSupport>(m_context, m_cluster, m_observer, m_ledger, m_files.blocks);
+    if (type == "solo")
+    {
+        return std::make_unique<SoloChain>(*m_support);
+    }
+    const auto own = m_context.consensuses.find(type);
+    NS_ABORT_MSG_IF(own == m_context.consensuses.end(),
+                    "FabricOrderer: SetConsensus was not called for the orderer type " << type);
+    return own->second(*m_support);
 }
 
 void

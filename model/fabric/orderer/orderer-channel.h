@@ -26,6 +26,8 @@ namespace iotledger
 
 struct BftRecord;
 
+class ChainSupport;
+
 /// @brief What an orderer's disk holds of a channel. Internal.
 struct OrdererFiles
 {
@@ -70,6 +72,7 @@ class OrdererChannel : public DeliverChain
     bool IsErrored() const override; //!< it has no leader
     OrdererLedger& GetLedger();
     ConsensusChain* GetChain(); //!< null while it follows
+    uint64_t GetUnsharedCount() const; //!< acknowledged envelopes that a crash would lose
 
   private:
     bool IsConsenter(uint64_t last) const;  //!< @param last number of the last block that it has
@@ -84,6 +87,7 @@ class OrdererChannel : public DeliverChain
     OrdererCluster& m_cluster;
     OrdererObserver m_observer;
     OrdererLedger m_ledger;
+    std::unique_ptr<ChainSupport> m_support; //!< of a chain that is neither Raft nor BFT
     std::unique_ptr<ConsensusChain> m_chain;
     std::unique_ptr<BlockPuller> m_puller;
     Lifeline m_life;

@@ -7,6 +7,7 @@
 #ifndef ORDERER_CONTEXT_H
 #define ORDERER_CONTEXT_H
 
+#include "ns3/consenter-support.h"
 #include "ns3/default-epoch.h"
 #include "ns3/fabric-environment.h"
 #include "ns3/fabric-orderer-costs.h"
@@ -16,6 +17,8 @@
 #include "ns3/simulator.h"
 
 #include <cstdint>
+#include <map>
+#include <string>
 
 namespace ns3
 {
@@ -32,6 +35,7 @@ struct OrdererContext
     int64_t connectionStream{-1};     //!< first random stream of its connections; -1: not pinned
     int64_t epoch{DEFAULT_EPOCH};     //!< simulated time zero [s] since 1970-01-01 UTC
     OrdererLie lie{OrdererLie::NONE}; //!< that it tells at present
+    std::map<std::string, ConsenterSupport::Maker> consensuses{}; //!< the user's, by orderer type
 
     /// @return now, since 1970-01-01 UTC.
     Time GetClock() const

@@ -8,7 +8,7 @@
 
 #include "fabric-common.pb.h"
 
-#include "ns3/cause-observer.h"
+#include "ns3/block-causes.h"
 #include "ns3/channel-config.h"
 #include "ns3/cluster-link.h"
 #include "ns3/equivocation.h"
@@ -31,41 +31,6 @@ bool
 IsCandidate(RaftRole role)
 {
     return role == RaftRole::PRE_CANDIDATE || role == RaftRole::CANDIDATE;
-}
-
-CauseObserver::Key
-GetCauseKey(const SharedBytes& envelope)
-{
-    return CauseObserver::Key::Of(envelope.ToString());
-}
-
-/// Has the blocks of @p batches, which are numbered from @p first, follow from their envelopes.
-void
-GatherEnvelopes(CauseObserver& causes,
-                const TimedBlockCutter::Batches& batches,
-                const std::string& channel,
-                uint64_t first)
-{
-    if (batches.empty())
-    {
-        return;
-    }
-    std::vector<CauseObserver::Key> keys;
-    for (const auto& batch : batches)
-    {
-        for (const auto& envelope : batch.envelopes)
-        {
-            keys.push_back(GetCauseKey(envelope));
-        }
-    }
-    batches.front().reason == BlockCutReason::TIMEOUT
-        ? causes.Gather(keys, CauseObserver::Kind::TIMER, "BatchTimeout")
-        : causes.Gather(keys, CauseObserver::Kind::QUEUE, "wait for the block to fill");
-    causes.NameSubject("block " + std::to_string(first));
-    for (std::size_t i = 0; i < batches.size(); ++i)
-    {
-        causes.Hold(CauseObserver::Key::Of(channel, first + i, CauseObserver::BLOCK_CUT));
-    }
 }
 
 } // namespace
@@ -165,10 +130,7 @@ RaftChain::Enqueue(Submission submission)
         submission.done("chain is stopped");
         return;
     }
-    if (auto* causes = CauseObserver::Get())
-    {
-        causes->Hold(GetCauseKey(submission.envelope));
-    }
+    HoldEnvelope(submission.envelope);
     m_submissions.push_back(std::move(submission));
     Next();
 }
@@ -312,12 +274,7 @@ RaftChain::TakeSubmission()
 {
     auto submission = std::move(m_submissions.front());
     m_submissions.pop_front();
-    if (auto* causes = CauseObserver::Get())
-    {
-        causes->Resume(GetCauseKey(submission.envelope),
-                       CauseObserver::Kind::QUEUE,
-                       "wait to be ordered");
-    }
+    ResumeEnvelope(submission.envelope);
     const Time cost = m_context.costs->order.Of(submission.envelope.GetSize());
     Begin(cost,
           [this, submission = std::move(submission)] { Handle(submission); });
@@ -452,10 +409,7 @@ RaftChain::Order(const Submission& submission)
         Done();
         return;
     }
-    if (auto* causes = CauseObserver::Get())
-    {
-        causes->Hold(GetCauseKey(envelope));
-    }
+    HoldEnvelope(envelope);
     BlockCutter::Message message{envelope, submission.size};
     auto batches = submission.isConfig ? m_cutter.OrderConfig(std::move(message))
                                        : m_cutter.Order(std::move(message));
@@ -484,10 +438,7 @@ RaftChain::Propose(TimedBlockCutter::Batches batches)
 {
     Time cost;
     std::vector<OrderedBlock> blocks;
-    if (auto* causes = CauseObserver::Get())
-    {
-        GatherEnvelopes(*causes, batches, m_ledger.GetConfig().channel, m_nextNumber);
-    }
+    GatherEnvelopes(batches, m_ledger.GetConfig().channel, m_nextNumber);
     for (const auto& batch : batches)
     {
         blocks.push_back(OrderedBlock::Make(m_nextNumber++, m_nextPrevious, batch.envelopes));
@@ -715,19 +666,10 @@ RaftChain::ApplyBlock(const RaftEntry& entry, std::function<void()> next)
     }
     m_inflight -= std::min<uint32_t>(m_inflight, 1);
     m_consenters.SetRaftIndex(entry.index);
-    if (auto* causes = CauseObserver::Get())
-    {
-        const auto& channel = m_ledger.GetConfig().channel;
-        const auto cut =
-            CauseObserver::Key::Of(channel, block->GetNumber(), CauseObserver::BLOCK_CUT);
-        causes->Rejoin(cut, cut, "Raft consensus behind other blocks");
-        causes->NameSubject("block " + std::to_string(block->GetNumber()));
-        if (m_soft.leader == m_id)
-        {
-            causes->Hold(
-                CauseObserver::Key::Of(channel, block->GetNumber(), CauseObserver::BLOCK_AGREED));
-        }
-    }
+    NoteAgreement(m_ledger.GetConfig().channel,
+                  block->GetNumber(),
+                  m_soft.leader == m_id,
+                  "Raft consensus behind other blocks");
     m_observer.agreed(block->GetNumber());
     if (block->IsConfig())
     {
