@@ -172,10 +172,10 @@ BindRun(py::module_& module)
              })
         .def(
             "add_fault",
-            [](PythonRun& own, Text type, Text node, double seconds) {
+            [](PythonRun& own, Text type, Text node, double seconds, const std::map<std::string, std::string>& fields) {
                 if (auto* simulation = own.Use())
                 {
-                    simulation->GetNetwork().AddFault(type, node, PythonRun::ToTime(seconds));
+                    simulation->GetNetwork().AddFault(type, node, PythonRun::ToTime(seconds), fields);
                 }
             },
             Locked());

@@ -111,9 +111,19 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             .As(Shape::NAMES),
         Own("faults[].from", Form::TEXT, "",
             "Nodes that a partition separates from those in the field node: names, globs, roles or "
-            "sites. Default: all other nodes.").As(Shape::NAMES).Optional(),
+            "sites. Default: all other nodes. With degrade: the sites at the other end of the "
+            "degraded links. Default: all other sites.").As(Shape::NAMES).Optional(),
         Own("faults[].oneWay", Form::FLAG, "false",
             "Whether a partition drops only the traffic that the nodes in the field node send."),
+        Own("faults[].delay", Form::TIME, "0s",
+            "One-way delay that degrade adds to the link, in each direction; at most 1h.")
+            .Optional(),
+        Own("faults[].loss", Form::NUMBER, "0",
+            "Share of packets, from 0 to 1, that degrade drops in each direction, in addition to "
+            "the link's own loss.").Optional(),
+        Own("faults[].maxRate", Form::RATE, "1Gbps",
+            "Data rate to which degrade limits the link, in each direction. Default: no limit.")
+            .Optional(),
     };
     // clang-format on
     for (const auto& fault : faults)

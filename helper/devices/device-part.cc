@@ -8,6 +8,7 @@
 
 #include "ns3/boolean.h"
 #include "ns3/counted.h"
+#include "ns3/freezer.h"
 #include "ns3/key-verification-part.h"
 #include "ns3/message-tracker.h"
 #include "ns3/mqtt-part.h"
@@ -144,8 +145,10 @@ DevicePart::Hold(std::function<void()> ended)
 void
 DevicePart::Begin()
 {
+    const Freezer::Scope ofRun;
     for (const auto& device : m_devices)
     {
+        const Freezer::Scope ofNode(device.environment.node);
         Simulator::Schedule(device.delay, [this, &device] {
             if (!m_isOver)
             {

@@ -225,9 +225,10 @@ PrintFaultsByNode(const ScenarioPoint& point, ScenarioValue& printed)
     auto faults = *printed.Find("faults");
     auto& items = faults.items;
     if (std::any_of(items.begin(), items.end(), [](const auto& item) {
-            // The nodes of a partition form one group, and must stay in one entry.
-            return !GetField(item, "node").items.empty() ||
-                   GetField(item, "type").text == "partition";
+            // The nodes of a partition or a degradation form one group, in one entry.
+            const auto type = GetField(item, "type").text;
+            return !GetField(item, "node").items.empty() || type == "partition" ||
+                   type == "degrade";
         }))
     {
         return;

@@ -7,6 +7,7 @@
 #include "ledger-course.h"
 
 #include "ns3/fabric-ledger.h"
+#include "ns3/freezer.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/simulator.h"
 
@@ -168,6 +169,7 @@ void
 LedgerCourse::Define(std::size_t channel)
 {
     m_network->Define(m_channels[channel], [this, channel](const TransactionResult& result) {
+        const Freezer::Scope ofRun;
         if (result.IsSuccess())
         {
             m_next = Simulator::ScheduleNow(&LedgerCourse::BeginDefining, this, channel + 1);
@@ -225,6 +227,7 @@ LedgerCourse::PrepareClient(std::size_t client)
     for (; client < clients.size(); client += m_network->CountWorkers())
     {
         const auto next = client + m_network->CountWorkers();
+        const Freezer::Scope ofNode(clients[client]->GetNode());
         if (clients[client]->Prepare(m_channels, [this, next] { PrepareClient(next); }))
         {
             return;
@@ -239,6 +242,7 @@ LedgerCourse::PrepareClient(std::size_t client)
 void
 LedgerCourse::Begin()
 {
+    const Freezer::Scope ofRun;
     m_hasBegun = true;
     if (m_begins)
     {
@@ -270,6 +274,7 @@ LedgerCourse::GetAwaitedLoad() const
 void
 LedgerCourse::AwaitCommits()
 {
+    const Freezer::Scope ofRun;
     const bool isComplete = HaveEqualHeights(0);
     if (!isComplete && Simulator::Now() < m_giveUpAt)
     {

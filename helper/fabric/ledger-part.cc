@@ -13,6 +13,7 @@
 #include "ns3/fabric-client-costs.h"
 #include "ns3/fabric-orderer-costs.h"
 #include "ns3/fabric-peer-costs.h"
+#include "ns3/freezer.h"
 #include "ns3/ledger-settings.h"
 #include "ns3/module-workers.h"
 #include "ns3/own-consensus.h"
@@ -319,6 +320,7 @@ LedgerPart::InstallWorkload(int64_t stream)
         record(&LedgerRecorder::HandleRetried));
     m_workload->Configure(ledger.workload, m_submitter.get(), "");
     m_workload->SetEventLoop([this](uint32_t worker, Time work, std::function<void()> done) {
+        const Freezer::Scope ofNode(m_fabric.GetClients()[worker]->GetNode());
         m_fabric.GetWorker(worker)->Submit(work, std::move(done));
     });
     m_workload->TraceConnectWithoutContext(

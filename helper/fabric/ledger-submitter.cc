@@ -8,6 +8,7 @@
 
 #include "ns3/caller-identity.h"
 #include "ns3/client-identity.h"
+#include "ns3/freezer.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -122,9 +123,10 @@ LedgerSubmitter::Send(const RoundSpec& round,
 void
 LedgerSubmitter::Attempt(const std::shared_ptr<Call>& call)
 {
-    m_network.GetClients()[call->client]->Invoke(
-        call->request,
-        [this, call](const TransactionResult& result) { HandleResult(call, result); });
+    auto& client = *m_network.GetClients()[call->client];
+    const Freezer::Scope ofNode(client.GetNode());
+    client.Invoke(call->request,
+                  [this, call](const TransactionResult& result) { HandleResult(call, result); });
 }
 
 void

@@ -7,6 +7,7 @@
 #include "module-workers.h"
 
 #include "ns3/default-epoch.h"
+#include "ns3/freezer.h"
 #include "ns3/module-process.h"
 #include "ns3/pem-encoding.h"
 #include "ns3/scenario-point.h"
@@ -456,6 +457,7 @@ ModuleWorkers::HandleAnswer(uint32_t worker, const nlohmann::json& answer)
 void
 ModuleWorkers::SetTimer(uint32_t worker, const nlohmann::json& answer)
 {
+    const Freezer::Scope ofRun;
     auto& own = m_workers[worker];
     if (!answer.contains("wake"))
     {

@@ -6,6 +6,7 @@
 
 #include "key-experiment.h"
 
+#include "ns3/freezer.h"
 #include "ns3/mtp-topic.h"
 #include "ns3/post-quantum.h"
 #include "ns3/simulator.h"
@@ -48,6 +49,18 @@ ParseAesMode(const std::string& name)
     }
     NS_ABORT_MSG("KeyExperiment::Aes is '" << name << "', expected aes-128-gcm, aes-256-gcm, "
                                            << "aes-128-cbc or aes-256-cbc");
+}
+
+} // namespace
+
+namespace
+{
+
+void
+RegisterOwnKey(MtpDevice& device)
+{
+    const Freezer::Scope ofNode(device.GetClient()->GetNode());
+    device.Register();
 }
 
 } // namespace
@@ -338,7 +351,7 @@ KeyExperiment::HandleJoined(uint32_t device)
     }
     else if (isLast && m_registration == "sequential")
     {
-        m_devices.front()->Register();
+        RegisterOwnKey(*m_devices.front());
     }
     else if (isLast)
     {
@@ -361,7 +374,7 @@ KeyExperiment::HandleRegistered()
     }
     else if (m_registration == "sequential")
     {
-        m_devices[m_registered]->Register();
+        RegisterOwnKey(*m_devices[m_registered]);
     }
 }
 
@@ -386,7 +399,7 @@ KeyExperiment::HandleStalled()
     {
         m_absent = 0;
         m_isAbsent.assign(m_devices.size(), false);
-        m_devices.front()->Register();
+        RegisterOwnKey(*m_devices.front());
     }
     else
     {
@@ -420,6 +433,7 @@ KeyExperiment::Provision()
 void
 KeyExperiment::Prepare()
 {
+    const Freezer::Scope ofRun;
     m_phase = Phase::PREPARING;
     m_course->Prepare(
         [this] { m_preparation ? m_preparation([this] { StartRounds(); }) : StartRounds(); });
@@ -428,6 +442,7 @@ KeyExperiment::Prepare()
 void
 KeyExperiment::StartRounds()
 {
+    const Freezer::Scope ofRun;
     m_phase = Phase::ROUNDS;
     if (m_roundsBegin)
     {
@@ -449,6 +464,7 @@ KeyExperiment::StartRound()
     }
     m_watchdog.ReportProgress();
     m_course->StartRound(m_round++, SharedBytes::Zeros(m_payload), [this] {
+        const Freezer::Scope ofRun;
         Simulator::ScheduleNow(&KeyExperiment::StartRound, this);
     });
 }

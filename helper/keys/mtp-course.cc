@@ -6,6 +6,9 @@
 
 #include "mtp-course.h"
 
+#include "ns3/freezer.h"
+#include "ns3/mqtt-client.h"
+
 namespace ns3
 {
 namespace iotledger
@@ -42,6 +45,7 @@ MtpCourse::StartRound(uint32_t round, const SharedBytes& payload, DoneCallback d
     m_tried = 0;
     m_done = std::move(done);
     m_sender = sender;
+    const Freezer::Scope ofNode(m_devices[sender - 1]->GetClient()->GetNode());
     m_operation = m_devices[sender - 1]->GetSender()->Send(KeyOwner::Device(recipient), payload);
 }
 

@@ -6,6 +6,8 @@
 
 #include "sscp-course.h"
 
+#include "ns3/freezer.h"
+#include "ns3/mqtt-client.h"
 #include "ns3/mtp-topic.h"
 #include "ns3/simulator.h"
 
@@ -88,6 +90,7 @@ SscpCourse::StartRound(uint32_t round, const SharedBytes& payload, DoneCallback 
     const auto [sender, topic] = m_pairs.empty() ? DrawPair() : m_pairs[round % m_pairs.size()];
     m_done = std::move(done);
     m_sender = sender;
+    const Freezer::Scope ofNode(m_devices[sender - 1]->GetMtp()->GetClient()->GetNode());
     m_operation = m_devices[sender - 1]->Send(topic, payload);
 }
 
@@ -146,6 +149,7 @@ SscpCourse::Advance()
     {
         const auto step = m_steps.front();
         m_steps.pop_front();
+        const Freezer::Scope ofNode(step.device->GetMtp()->GetClient()->GetNode());
         if (!step.subscribes)
         {
             step.device->Register(step.topic);

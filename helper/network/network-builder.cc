@@ -248,9 +248,29 @@ PacketNetworkBuilder::GetLoad(std::size_t direction)
     const auto queue = port.device->GetQueue();
     port.sent +=
         queue->GetTotalReceivedBytes() - queue->GetNBytes() - static_cast<uint32_t>(port.sent);
-    const double byteTime = 8e9 / static_cast<double>(port.rate.GetBitRate()); // [ns]
-    return {NanoSeconds(std::llround(byteTime * static_cast<double>(port.sent))),
+    const auto rate = port.degraded.value_or(port.rate);
+    const double byteTime = 8e9 / static_cast<double>(rate.GetBitRate()); // [ns]
+    const auto sent = static_cast<double>(port.sent - port.sentBefore);
+    return {port.busyBefore + NanoSeconds(std::llround(byteTime * sent)),
             NanoSeconds(std::llround(byteTime * queue->GetNBytes()))};
+}
+
+void
+PacketNetworkBuilder::Degrade(std::size_t link,
+                              const LinkDegradation& degradation,
+                              Ptr<UniformRandomVariable> random)
+{
+    for (const std::size_t direction : {2 * link, 2 * link + 1})
+    {
+        auto& port = m_ports.at(direction);
+        port.busyBefore = GetLoad(direction).busy;
+        port.sentBefore = port.sent;
+        port.degraded = degradation.Limit(port.rate);
+        port.device->SetDataRate(*port.degraded);
+    }
+    const Ptr<NetDevice> port(m_ports[2 * link + 1].device); // this end is always at a switch
+    const auto at = port->GetNode()->GetObject<IpSwitch>();
+    at->Degrade(port, degradation.delay, degradation.loss, random);
 }
 
 NetDeviceContainer
@@ -345,6 +365,14 @@ ResourceLoad
 FlowNetworkBuilder::GetLoad(std::size_t direction)
 {
     return m_flows->GetLoad(direction);
+}
+
+void
+FlowNetworkBuilder::Degrade(std::size_t link,
+                            const LinkDegradation& degradation,
+                            Ptr<UniformRandomVariable> /* random */)
+{
+    m_flows->Degrade(link, degradation);
 }
 
 } // namespace iotledger

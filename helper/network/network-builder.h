@@ -62,6 +62,13 @@ class NetworkBuilder
         return {};
     }
 
+    /// Replaces the degradation of the n-th link, from 0. @param random draws the packets' losses
+    virtual void Degrade(std::size_t /* link */,
+                         const LinkDegradation& /* degradation */,
+                         Ptr<UniformRandomVariable> /* random */)
+    {
+    }
+
     const NodeContainer& GetSwitches() const; //!< @return those that are nodes
 
   protected:
@@ -86,6 +93,9 @@ class PacketNetworkBuilder : public NetworkBuilder
     int64_t AssignStreams(int64_t stream) override;
 
     ResourceLoad GetLoad(std::size_t direction) override;
+    void Degrade(std::size_t link,
+                 const LinkDegradation& degradation,
+                 Ptr<UniformRandomVariable> random) override;
 
     /// Has both ends of the link of @p endNode drop every packet that arrives, or no longer.
     void SetLinkUp(Ptr<Node> endNode, bool isUp);
@@ -105,6 +115,9 @@ class PacketNetworkBuilder : public NetworkBuilder
         PointToPointNetDevice* device; //!< its node owns it, so that Simulator::Destroy frees it
         DataRate rate;
         uint64_t sent{0}; //!< [B] when GetLoad last looked; ns-3's queues count in 32 bits
+        std::optional<DataRate> degraded{}; //!< the rate since its last change
+        uint64_t sentBefore{0};             //!< [B] before that change
+        Time busyBefore{};                  //!< for these
     };
 
     NetDeviceContainer MakeLink(Ptr<Node> a,
@@ -143,6 +156,9 @@ class FlowNetworkBuilder : public NetworkBuilder
     int64_t AssignStreams(int64_t stream) override;
 
     ResourceLoad GetLoad(std::size_t direction) override;
+    void Degrade(std::size_t link,
+                 const LinkDegradation& degradation,
+                 Ptr<UniformRandomVariable> random) override;
 
   private:
     Ptr<FlowNetwork> m_flows;

@@ -171,12 +171,23 @@ DescribeNetwork()
             {"until", "from", "oneWay"},
             "The network drops all traffic between these nodes and the others. Each group stays "
             "connected within itself, and no node is notified."},
+        {"degrade", Target::EVERY_NODE, "a node or a site of the scenario",
+            {"until", "from", "delay", "loss", "maxRate"},
+            "The node's link, or the links between the site and other sites, become slower or "
+            "lossier. Packets keep their order."},
+        {"freeze", Target::EVERY_NODE, "a node of the scenario", {"until"},
+            "The node's programs stop, as with SIGSTOP, and continue at until. Their connections "
+            "stay open, and the kernel accepts new ones."},
     };
     section.events = {
         {"link-down", "The node's link went down."},
         {"link-down-ended", "The node's link is up again."},
         {"partition", "A partition separated the node's group from other nodes."},
         {"partition-ended", "The partition of the node's group ended."},
+        {"degrade", "The node's link, or its site's links, became slower or lossier."},
+        {"degrade-ended", "A degradation of the node's link, or of its site's links, ended."},
+        {"freeze", "The node's programs were frozen."},
+        {"freeze-ended", "The node's programs were thawed, or crashed while they were frozen."},
     };
     // clang-format on
     section.tables = {HandshakeRow::Describe()};

@@ -169,6 +169,19 @@ class NetworkSection : public Section
     {
         AddRoleHosts(written, parts);
         ExpandDelays(written);
+        const auto* faults = written.Find("faults");
+        for (std::size_t i = 0; faults && i < faults->items.size(); ++i)
+        {
+            const auto* type = faults->items[i].Find("type");
+            const auto* rate = faults->items[i].Find("rate"); // a flood's, which is a count
+            if (type && rate && type->text == "degrade")
+            {
+                throw ScenarioError(rate->location,
+                                    "faults[].rate",
+                                    "maxRate with degrade",
+                                    "rate");
+            }
+        }
     }
 
     void Read(ScenarioPoint& point) const override

@@ -8,6 +8,7 @@
 
 #include "ns3/double.h"
 #include "ns3/inet-socket-address.h"
+#include "ns3/network-cuts.h"
 #include "ns3/uinteger.h"
 
 namespace ns3
@@ -146,6 +147,18 @@ ResourceLoad
 NetworkTopology::GetLoad(std::size_t link, bool isBack)
 {
     return m_builder->GetLoad(2 * link + (isBack ? 1 : 0));
+}
+
+void
+NetworkTopology::Degrade(std::size_t link,
+                         const LinkDegradation& degradation,
+                         Ptr<UniformRandomVariable> random)
+{
+    if (degradation.delay.IsStrictlyPositive() || degradation.maxRate)
+    {
+        NetworkCuts::NoteDelayStep();
+    }
+    m_builder->Degrade(link, degradation, random);
 }
 
 int64_t

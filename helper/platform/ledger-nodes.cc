@@ -6,6 +6,7 @@
 
 #include "ledger-nodes.h"
 
+#include "ns3/freezer.h"
 #include "ns3/platform-sdk.h"
 
 namespace ns3
@@ -82,6 +83,7 @@ LedgerNodes::Connect(PlatformSdk& sdk,
                      std::size_t client,
                      const std::string& channel) const
 {
+    const Freezer::Scope ofNode(GetEnvironment(name).node);
     sdk.Connect(GetClient(name, client),
                 channel.empty() ? GetChannels(name, client).front() : channel,
                 m_fabric.GetChaincode());

@@ -7,6 +7,7 @@
 #include "platform-enrollment.h"
 
 #include "ns3/default-epoch.h"
+#include "ns3/freezer.h"
 #include "ns3/node-group.h"
 #include "ns3/simulator.h"
 
@@ -121,6 +122,7 @@ PlatformEnrollment::Enroll(const std::string& node, std::size_t user)
     {
         return;
     }
+    const Freezer::Scope ofNode(m_nodes.GetEnvironment(node).node);
     auto& fabric = m_ledger.GetNetwork();
     const auto& [name, organization, attributes] = fabric.GetUsers(node)[user];
     const auto& server = m_names[FindServer(organization)];

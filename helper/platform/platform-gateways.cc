@@ -7,6 +7,7 @@
 #include "platform-gateways.h"
 
 #include "ns3/caller-identity.h"
+#include "ns3/freezer.h"
 #include "ns3/ledger-operation.h"
 #include "ns3/simulator.h"
 #include "ns3/trace-handlers.h"
@@ -244,6 +245,7 @@ PlatformGateways::Open()
 {
     for (const auto& gateway : m_gateways)
     {
+        const Freezer::Scope ofNode(m_nodes.GetEnvironment(gateway.name).node);
         gateway.program->Open();
     }
 }

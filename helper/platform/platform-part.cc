@@ -7,6 +7,7 @@
 #include "platform-part.h"
 
 #include "ns3/counted.h"
+#include "ns3/freezer.h"
 #include "ns3/key-verification-part.h"
 #include "ns3/mqtt-part.h"
 #include "ns3/scenario-quantity.h"
@@ -427,6 +428,7 @@ PlatformPart::Enroll()
 void
 PlatformPart::Begin()
 {
+    const Freezer::Scope ofRun;
     m_clients.Connect();
     m_data.Begin();
     for (const auto& [name, storage] : m_storages)
@@ -490,6 +492,7 @@ PlatformPart::HandleStalled()
 void
 PlatformPart::StartAsking()
 {
+    const Freezer::Scope ofRun;
     m_watchdog.Stop();
     m_network.waits->End(this);
     m_phase = Phase::ASKING;
@@ -504,6 +507,7 @@ PlatformPart::StartAsking()
     {
         if (!device.group->leavesAfter.IsZero())
         {
+            const Freezer::Scope ofNode(m_nodes.GetEnvironment(device.member.host).node);
             Simulator::Schedule(device.group->leavesAfter,
                                 &ServiceProvider::Deregister,
                                 device.program);
@@ -523,6 +527,9 @@ PlatformPart::Plan(std::size_t application)
     if (due < m_network.scenario.GetTime("platform.duration"))
     {
         const Time wait = std::max(Time(), m_start + due - Simulator::Now());
+        const auto& member = m_applications[application].member;
+        const Freezer::Scope ofNode(member.link ? member.environment.node
+                                                : m_nodes.GetEnvironment(member.name).node);
         Simulator::Schedule(wait, &PlatformPart::Ask, this, application);
     }
 }

@@ -7,6 +7,7 @@
 #include "fault-schedule.h"
 
 #include "ns3/application.h"
+#include "ns3/freezer.h"
 #include "ns3/shared-network.h"
 #include "ns3/simulator.h"
 
@@ -90,6 +91,7 @@ FaultSchedule::IsHeld() const
 void
 FaultSchedule::Start()
 {
+    const Freezer::Scope ofRun;
     m_start = Simulator::Now();
     for (const auto& fault : m_faults)
     {
@@ -113,9 +115,16 @@ FaultSchedule::Open(std::function<void()> started)
     m_started.push_back(std::move(started));
 }
 
+bool
+FaultSchedule::IsOpen() const
+{
+    return !m_started.empty();
+}
+
 void
 FaultSchedule::Add(NodeFault fault)
 {
+    const Freezer::Scope ofRun;
     const Time delay = std::exchange(fault.at, fault.at + Simulator::Now() - m_start);
     fault.until += fault.until.IsZero() ? Time() : Simulator::Now() - m_start;
     Simulator::Schedule(delay, [this, fault] { Begin(fault); });
@@ -151,6 +160,11 @@ FaultSchedule::Begin(NodeFault fault)
     if (fault.node.empty() || (isCrash && !Crash(fault, detail)))
     {
         m_events.Add(written, fault.type + "-missed", isCrash ? "nobody to stop" : "nobody leads");
+        return;
+    }
+    if (fault.type == "freeze")
+    {
+        Freeze(fault, detail);
         return;
     }
     if (fault.type == "restart")
@@ -191,11 +205,59 @@ FaultSchedule::Crash(const NodeFault& fault, const std::string& detail)
     }
     m_events.Add(fault.node, "crash", detail);
     Notify(fault, true);
-    for (auto* program : FindPrograms(fault.node))
-    {
-        program->Crash();
-    }
+    const auto kill = [this, &fault] {
+        const Freezer::Scope ofNode(GetNode(fault.node));
+        for (auto* program : FindPrograms(fault.node))
+        {
+            program->Crash();
+        }
+    };
+    m_frozen.count(fault.node) > 0 ? Thaw(fault.node, kill) : kill();
     return true;
+}
+
+void
+FaultSchedule::Freeze(const NodeFault& fault, const std::string& detail)
+{
+    if (IsDown(fault.node) || !Freezer::IsEnabled())
+    {
+        m_events.Add(fault.node,
+                     "freeze-missed",
+                     IsDown(fault.node) ? "nobody to stop" : "it needs the default scheduler");
+        return;
+    }
+    const auto [frozen, isNew] = m_frozen.emplace(fault.node, fault);
+    if (isNew)
+    {
+        m_events.Add(fault.node, "freeze", detail);
+        Notify(fault, true);
+        Freezer::Freeze(Freezer::GetPrograms(GetNode(fault.node)));
+        m_handlers.at(fault.type).begin(fault);
+    }
+    if (Time& until = frozen->second.until; !until.IsZero())
+    {
+        until = fault.until.IsZero() ? Time() : std::max(until, fault.until);
+    }
+    if (!fault.until.IsZero())
+    {
+        Simulator::Schedule(fault.until - fault.at, [this, fault] {
+            const auto lasting = m_frozen.find(fault.node);
+            if (lasting != m_frozen.end() && lasting->second.until == fault.until)
+            {
+                Thaw(fault.node, nullptr);
+            }
+        });
+    }
+}
+
+/// @param first what happens before the programs continue, such as their crash; may be null
+void
+FaultSchedule::Thaw(const std::string& node, const std::function<void()>& first)
+{
+    const auto frozen = m_frozen.extract(node);
+    m_events.Add(node, "freeze-ended", first ? "by a crash" : "");
+    Notify(frozen.mapped(), false);
+    Freezer::Thaw(Freezer::GetPrograms(GetNode(node)), first);
 }
 
 void
@@ -204,7 +266,10 @@ FaultSchedule::Restart(const NodeFault& fault)
     m_down.erase(fault.node);
     m_events.Add(fault.node, "restart", "");
     const auto programs = FindPrograms(fault.node);
-    std::for_each(programs.rbegin(), programs.rend(), [](auto* program) { program->Restart(); });
+    {
+        const Freezer::Scope ofNode(GetNode(fault.node));
+        std::for_each(programs.rbegin(), programs.rend(), [](auto* one) { one->Restart(); });
+    }
     Notify(fault, false);
 }
 

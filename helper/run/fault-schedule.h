@@ -30,7 +30,8 @@ struct NetworkNode;
  * @brief Makes the faults of nodes happen at their times.
  *
  * It crashes and restarts nodes itself: every application on the node that is Crashable, and the
- * programs that parts have added. A part carries out the faults that its section describes:
+ * programs that parts have added. It also freezes nodes, and then calls the handler of `freeze`.
+ * A part carries out the faults that its section describes:
  *
  *     network.faults.Handle("alter-data", {[this](const NodeFault& fault) { Alter(fault.node); }});
  */
@@ -82,9 +83,10 @@ class FaultSchedule
     /// Says that faults may be added. Call it before the parts install their programs.
     /// @param started is called when the faults' times begin to count; may be null
     void Open(std::function<void()> started);
+    bool IsOpen() const;
 
-    /// Has a crash, a restart or an outage of a link happen. @param fault its times count from
-    /// now
+    /// Has a crash, a restart, a freeze or a fault of the network happen.
+    /// @param fault its times count from now
     void Add(NodeFault fault);
 
     /// Records the faults, and the restarts after a crash, whose time has not come.
@@ -94,6 +96,8 @@ class FaultSchedule
     void Begin(NodeFault fault);
     bool Crash(const NodeFault& fault, const std::string& detail); //!< @return whether it ran
     void Restart(const NodeFault& fault);
+    void Freeze(const NodeFault& fault, const std::string& detail);
+    void Thaw(const std::string& node, const std::function<void()>& first);
     std::vector<Crashable*> FindPrograms(const std::string& name);
     void Notify(const NodeFault& fault, bool begins) const;
 
@@ -109,6 +113,7 @@ class FaultSchedule
     std::vector<std::function<void()>> m_started; //!< one for each call of Open
     bool m_isHeld{false};
     Time m_start; //!< from which the faults' times count
+    std::map<std::string, NodeFault> m_frozen; //!< by node, the freeze that ends last
 };
 
 } // namespace iotledger

@@ -6,6 +6,7 @@
 
 #include "progress-watchdog.h"
 
+#include "ns3/freezer.h"
 #include "ns3/simulator.h"
 
 namespace ns3
@@ -16,6 +17,7 @@ namespace iotledger
 void
 ProgressWatchdog::Start(Time patience, std::function<void()> stalled)
 {
+    const Freezer::Scope ofRun;
     ReportProgress();
     m_timer.Start(
         patience,

@@ -10,6 +10,9 @@
 #include "ns3/energy-meter.h"
 #include "ns3/fault-groups.h"
 #include "ns3/flow-transport.h"
+#include "ns3/freezable-transport.h"
+#include "ns3/freezer.h"
+#include "ns3/link-degradations.h"
 #include "ns3/mixed-transport.h"
 #include "ns3/names.h"
 #include "ns3/network-cuts.h"
@@ -37,6 +40,7 @@ namespace
 {
 
 constexpr int64_t RADIO_STREAM = (1LL << 62) - 1; //!< the one before those of the links' losses
+constexpr int64_t DEGRADATION_STREAM = 3LL << 61; //!< far behind those
 
 /// @return a program that runs on the machine of @p node and delays its packets one by one.
 Ptr<Process>
@@ -209,6 +213,7 @@ SharedNetwork::SharedNetwork(const ScenarioPoint& said,
     };
     faults.Handle("link-down", {setLink(false), setLink(true)});
     faults.Handle("partition", MakePartitionHandler(*this));
+    LinkDegradations::Install(*this, DEGRADATION_STREAM);
     scenario.Configure(*resources, "results");
     resources->SetRun(run);
     resources->SetFlowNetwork(flows);
@@ -220,18 +225,40 @@ SharedNetwork::SharedNetwork(const ScenarioPoint& said,
 void
 SharedNetwork::AddFault(const std::string& type, const std::string& node, Time duration)
 {
-    NodeFault fault{type, node, {type, 0}, Time(), duration, {}};
-    if (type == "partition")
-    {
-        const auto group = node + " " + std::to_string(Simulator::Now().GetTimeStep()) + " " +
-                           std::to_string(duration.GetTimeStep());
-        fault.fields = {{"group", group}, {"oneWay", "false"}};
-    }
+    AddFault(type, node, duration, {});
+}
+
+void
+SharedNetwork::AddFault(const std::string& type,
+                        const std::string& node,
+                        Time duration,
+                        std::map<std::string, std::string> fields)
+{
+    fields["group"] = "added " + std::to_string(m_added++);
+    fields.emplace("oneWay", "false");
+    const NodeFault fault{type, node, {type, 0}, Time(), duration, std::move(fields)};
     const auto& names = scenario.GetNodeNames();
     for (const auto& placed :
          PlaceNodeFaults(ResolveFaultGroups({fault}, scenario, names), scenario.GetParts(), names))
     {
         faults.Add(placed);
+    }
+}
+
+void
+SharedNetwork::PrepareFreezes()
+{
+    const auto& planned = scenario.GetNodeFaults();
+    const auto isFreeze = [](const NodeFault& fault) { return fault.type == "freeze"; };
+    const bool mayFreeze = faults.IsOpen() || scenario.GetParts().Has("faultSchedule") ||
+                           std::any_of(planned.begin(), planned.end(), isFreeze);
+    if (mayFreeze && !partition && Freezer::Enable())
+    {
+        const auto border = CreateObject<FreezableTransport>(transport);
+        transport = border;
+        faults.Handle("freeze", {[this, border](const NodeFault& fault) {
+                          border->Pause(faults.GetNode(fault.node));
+                      }});
     }
 }
 

@@ -75,9 +75,20 @@ struct SharedNetwork
                   std::optional<uint32_t> own = {});
 
     /// Has a fault begin now. FaultSchedule::Open was called.
-    /// @param type crash, restart or link-down @param node a name or a glob, as in `faults:`
+    /// @param type crash, restart, freeze, link-down or partition
+    /// @param node a name, a glob or a site, as in `faults:`
     /// @param duration zero: for good @throws ScenarioError if there is no such node
     void AddFault(const std::string& type, const std::string& node, Time duration = Time());
+
+    /// The same, also for degrade. @param fields the others of the type, as in `faults:`; the names
+    /// in `from` each end with a line feed @throws ScenarioError if one is wrong
+    void AddFault(const std::string& type,
+                  const std::string& node,
+                  Time duration,
+                  std::map<std::string, std::string> fields);
+
+    /// Enables the Freezer, if a node may be frozen. Call it before the parts are made.
+    void PrepareFreezes();
 
     const ScenarioPoint& scenario;
     uint64_t run;
@@ -99,6 +110,7 @@ struct SharedNetwork
 
   private:
     std::map<std::string, int> m_outages; //!< faults that keep the link of a node down now
+    uint64_t m_added{0};                  //!< calls of AddFault
 };
 
 } // namespace iotledger

@@ -106,6 +106,7 @@ void
 Simulation::Start(const std::string& folder)
 {
     m_folder = folder;
+    m_network.PrepareFreezes();
     for (const auto& use : m_network.scenario.GetOwnParts())
     {
         OwnParts::Get(use);

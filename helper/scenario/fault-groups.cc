@@ -8,6 +8,7 @@
 
 #include "ns3/node-selection.h"
 #include "ns3/scenario-fields.h"
+#include "ns3/scenario-quantity.h"
 
 #include <algorithm>
 #include <iterator>
@@ -58,14 +59,37 @@ ResolveFaultGroups(const std::vector<NodeFault>& faults,
     std::vector<NodeFault> resolved;
     for (const auto& fault : faults)
     {
-        if (fault.fields.count("from") > 0)
+        const auto ofSite = FindNodesOfSite(fault.node, scenario, nodes);
+        if (fault.type == "degrade")
+        {
+            ReadDegradation(fault);
+            for (const auto& name : ListOtherSide(fault))
+            {
+                if (ofSite.empty())
+                {
+                    throw ScenarioError(fault.location,
+                                        "faults[].node",
+                                        "a site, because the field from is set",
+                                        fault.node,
+                                        "a node has only one link");
+                }
+                if (name == fault.node || FindNodesOfSite(name, scenario, nodes).empty())
+                {
+                    throw ScenarioError(fault.location, "faults[].from", "another site", name);
+                }
+            }
+        }
+        else if (fault.fields.count("from") > 0)
         {
             FindOtherSide(fault, scenario, nodes);
         }
-        const auto ofSite = FindNodesOfSite(fault.node, scenario, nodes);
         for (const auto& node : ofSite.empty() ? std::vector{fault.node} : ofSite)
         {
             resolved.emplace_back(fault).node = node;
+            if (fault.type == "degrade" && !ofSite.empty())
+            {
+                resolved.back().fields["site"] = fault.node;
+            }
         }
     }
     return resolved;
@@ -76,14 +100,12 @@ FindOtherSide(const NodeFault& fault,
               const ScenarioFields& scenario,
               const std::vector<std::string>& nodes)
 {
-    const auto from = fault.fields.find("from");
-    if (from == fault.fields.end())
+    if (fault.fields.count("from") == 0)
     {
         return nodes;
     }
     std::vector<std::string> side;
-    std::istringstream names(from->second);
-    for (std::string name; std::getline(names, name);)
+    for (const auto& name : ListOtherSide(fault))
     {
         auto found = FindNodesOfSite(name, scenario, nodes);
         if (found.empty())
@@ -103,6 +125,51 @@ FindOtherSide(const NodeFault& fault,
         side.insert(side.end(), found.begin(), found.end());
     }
     return side;
+}
+
+std::vector<std::string>
+ListOtherSide(const NodeFault& fault)
+{
+    const auto from = fault.fields.find("from");
+    std::istringstream lines(from == fault.fields.end() ? "" : from->second);
+    std::vector<std::string> names;
+    for (std::string name; std::getline(lines, name);)
+    {
+        names.push_back(name);
+    }
+    return names;
+}
+
+LinkDegradation
+ReadDegradation(const NodeFault& fault)
+{
+    bool hasAny = false;
+    const auto read = [&](const std::string& field, auto parse, auto isValid, const char* what) {
+        const auto text = fault.fields.find(field);
+        const bool isSet = text != fault.fields.end();
+        const auto value = isSet ? parse(text->second) : std::nullopt;
+        if (isSet && (!value || !isValid(*value)))
+        {
+            throw ScenarioError(fault.location, "faults[]." + field, what, text->second);
+        }
+        hasAny = hasAny || isSet;
+        return value;
+    };
+    const auto isDelay = [](const Time& delay) { return delay.IsPositive() && delay <= Hours(1); };
+    const auto isShare = [](double loss) { return loss >= 0 && loss <= 1; };
+    const auto isRate = [](const DataRate& rate) { return rate.GetBitRate() > 0; };
+    const LinkDegradation degradation{
+        read("delay", quantity::ParseTime, isDelay, "a time from 0s to 1h").value_or(Time()),
+        read("loss", quantity::ParseShare, isShare, "a number from 0 to 1").value_or(0),
+        read("maxRate", quantity::ParseRate, isRate, "a rate above 0 such as 1Mbps")};
+    if (!hasAny)
+    {
+        throw ScenarioError(fault.location,
+                            "faults[].type",
+                            "delay, loss or maxRate with degrade",
+                            "none of them");
+    }
+    return degradation;
 }
 
 } // namespace iotledger

@@ -7,6 +7,7 @@
 #ifndef FAULT_GROUPS_H
 #define FAULT_GROUPS_H
 
+#include "ns3/link-degradation.h"
 #include "ns3/node-fault.h"
 
 #include <string>
@@ -19,7 +20,8 @@ namespace iotledger
 
 /// @return @p faults, with each one that names a site replaced by one for each node of the site.
 /// A node's name hides a site's. @param nodes names of all @ingroup iot-ledger
-/// @throws ScenarioError if a name in the field `from` of a partition selects no node
+/// Those of a degradation get the site's name in the field `site`.
+/// @throws ScenarioError if a name in the field `from` selects nothing, or a degradation is wrong
 std::vector<NodeFault> ResolveFaultGroups(const std::vector<NodeFault>& faults,
                                           const ScenarioFields& scenario,
                                           const std::vector<std::string>& nodes);
@@ -29,6 +31,12 @@ std::vector<NodeFault> ResolveFaultGroups(const std::vector<NodeFault>& faults,
 std::vector<std::string> FindOtherSide(const NodeFault& fault,
                                        const ScenarioFields& scenario,
                                        const std::vector<std::string>& nodes);
+
+/// @return the names in a fault's field `from`, as they are written. @ingroup iot-ledger
+std::vector<std::string> ListOtherSide(const NodeFault& fault);
+
+/// @return what the fields of a fault `degrade` say. @throws ScenarioError @ingroup iot-ledger
+LinkDegradation ReadDegradation(const NodeFault& fault);
 
 } // namespace iotledger
 } // namespace ns3

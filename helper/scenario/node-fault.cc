@@ -165,7 +165,7 @@ ReadNodeFaults(ScenarioFields& scenario, const ScenarioParts& parts)
         {
             continue;
         }
-        if (type.name == "partition")
+        if (type.name == "partition" || type.name == "degrade")
         {
             fields["group"] = std::to_string(faults.size()); // the same for the entry's nodes
             fields.erase("from");

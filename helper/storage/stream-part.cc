@@ -7,6 +7,7 @@
 #include "stream-part.h"
 
 #include "ns3/counted.h"
+#include "ns3/freezer.h"
 #include "ns3/node-group.h"
 #include "ns3/simulation.h"
 #include "ns3/trace-handlers.h"
@@ -119,6 +120,7 @@ StreamPart::MakeHandler(const std::string& /* provider */)
 void
 StreamPart::Open()
 {
+    const Freezer::Scope ofNode(m_nodes.GetEnvironment(m_provider).node);
     m_access->Follow(m_nodes.GetClient(m_provider), m_nodes.GetChannels(m_provider).front());
 }
 
@@ -157,6 +159,7 @@ StreamPart::InstallCamera(const std::string& name, const NodeGroup& group, int64
 void
 StreamPart::BeginReplay(const LedgerFault& fault)
 {
+    const Freezer::Scope ofNode(m_nodes.GetEnvironment(fault.node).node);
     auto sdk = CreateObject<PlatformSdk>();
     m_nodes.Connect(*sdk, fault.node);
     m_network.events.Add(fault.node, fault.type, "plays streams with the tokens of others");

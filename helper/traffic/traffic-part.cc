@@ -8,6 +8,7 @@
 
 #include "ns3/boolean.h"
 #include "ns3/counted.h"
+#include "ns3/freezer.h"
 #include "ns3/message-tracker.h"
 #include "ns3/mqtt-part.h"
 #include "ns3/partition.h"
@@ -414,12 +415,15 @@ TrafficPart::HandleReceived()
 void
 TrafficPart::StartPublishing()
 {
+    const Freezer::Scope ofRun;
     const Time duration = m_network.scenario.GetTime("traffic.duration");
     m_phase = Phase::PUBLISHING;
     m_network.waits->End(this);
-    for (const auto& publisher : m_publishers)
+    for (std::size_t i = 0; i < m_publishers.size(); ++i)
     {
-        publisher->Start(duration);
+        // The numbers differ only in a run on several cores, where nothing can be frozen.
+        const Freezer::Scope ofNode(m_publisherEnvironments[i].node);
+        m_publishers[i]->Start(duration);
     }
     Simulator::Schedule(duration, [this] {
         m_phase = Phase::DELIVERING;

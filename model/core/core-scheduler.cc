@@ -8,6 +8,7 @@
 
 #include "ns3/cause-observer.h"
 #include "ns3/direct-simulator.h"
+#include "ns3/freezer.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -73,6 +74,11 @@ CoreScheduler::Add(const Ptr<RunQueue>& queue,
     {
         causes->Compute(this, work.left.GetTimeStep(), work.done);
     }
+    Freezer::Bind(work.done);
+    if (const auto owner = Freezer::GetOwner(); Freezer::IsPrograms(owner) && queue->number > 0)
+    {
+        queue->owner = queue->owner.value_or(owner) == owner ? owner : Freezer::RUN;
+    }
     line.push_back(std::move(work));
     Activate(*queue);
     Dispatch();
@@ -121,6 +127,18 @@ CoreScheduler::Choose()
     RunQueue* best = nullptr;
     for (auto* queue : m_active)
     {
+        if (Freezer::IsFrozen(queue->owner.value_or(Freezer::RUN)))
+        {
+            if (!std::exchange(queue->isStopped, true))
+            {
+                Freezer::Call(*queue->owner, [self = Ptr<CoreScheduler>(this), queue] {
+                    queue->isStopped = false;
+                    self->Dispatch();
+                    self->m_changed();
+                });
+            }
+            continue;
+        }
         const uint32_t threads = queue->threads == 0 ? m_settings.cores : queue->threads;
         if (queue->HasWork() && queue->running < threads && (!best || comesBefore(*queue, *best)))
         {
@@ -156,6 +174,7 @@ CoreScheduler::Run(RunQueue& queue)
     queue.virtualTime += TimeStep(std::llround(run.GetTimeStep() / queue.weight));
     queue.Start(GetNow());
     ++m_busy;
+    const Freezer::Scope ofRun;
     ScheduleTask(run,
                  [self = Ptr<CoreScheduler>(this), &queue, work = std::move(work), run]() mutable {
                      self->EndRun(queue, work, run);
@@ -211,7 +230,7 @@ CoreScheduler::GetLeastVirtualTime()
     Time least;
     for (const auto* queue : m_active)
     {
-        if (!queue->IsIdle() && (!isFound || queue->virtualTime < least))
+        if (!queue->IsIdle() && !queue->isStopped && (!isFound || queue->virtualTime < least))
         {
             isFound = true;
             least = queue->virtualTime;

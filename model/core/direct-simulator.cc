@@ -7,6 +7,7 @@
 #include "direct-simulator.h"
 
 #include "ns3/cause-observer.h"
+#include "ns3/freezer.h"
 #include "ns3/global-value.h"
 #include "ns3/simulated-clock.h"
 #include "ns3/string.h"
@@ -121,13 +122,20 @@ DirectSimulator::DirectSimulator()
 
 DirectSimulator::~DirectSimulator()
 {
-    g_running = g_running == this ? nullptr : g_running;
+    if (g_running == this)
+    {
+        g_running = nullptr;
+        Freezer::Reset(nullptr);
+    }
 }
 
 void
 DirectSimulator::SetScheduler(ObjectFactory /* factory */)
 {
-    g_running = this; // ns-3 calls this when it takes a simulator into use
+    if (std::exchange(g_running, this) != this) // ns-3 calls this when it takes one into use
+    {
+        Freezer::Reset(&m_context);
+    }
 }
 
 void
@@ -145,6 +153,7 @@ DirectSimulator::DoDispose()
 void
 DirectSimulator::Destroy()
 {
+    Freezer::Reset(&m_context);
     while (!m_atDestroy.empty())
     {
         const Ptr<EventImpl> event = m_atDestroy.front();
@@ -165,8 +174,14 @@ DirectSimulator::Run()
         m_now = static_cast<int64_t>(next.key.m_ts);
         m_context = next.key.m_context;
         m_current = next.key.m_uid;
+        if (Freezer::IsFrozen(m_context))
+        {
+            Freezer::HoldEvent(m_context, m_current, next.target, next.end);
+            continue;
+        }
         next.end(next.target, true);
     }
+    m_context = Freezer::IsEnabled() ? Freezer::RUN : m_context;
 }
 
 bool
@@ -209,6 +224,11 @@ DirectSimulator::Schedule(const Time& delay, EventImpl* event)
 void
 DirectSimulator::ScheduleWithContext(uint32_t context, const Time& delay, EventImpl* event)
 {
+    // A kernel sends a packet to another kernel. Anybody else initializes a node or an application.
+    if (Freezer::IsEnabled() && m_context >= Freezer::PROGRAMS)
+    {
+        context |= Freezer::PROGRAMS;
+    }
     Add(context, delay.GetTimeStep(), event, EndEvent);
 }
 
@@ -251,7 +271,8 @@ DirectSimulator::IsExpired(const EventId& id) const
         return true;
     }
     const std::pair latest(static_cast<uint64_t>(m_now), m_current);
-    return id.GetUid() != EventId::UID::DESTROY && std::pair(id.GetTs(), id.GetUid()) <= latest;
+    return id.GetUid() != EventId::UID::DESTROY && std::pair(id.GetTs(), id.GetUid()) <= latest &&
+           !Freezer::IsHeld(id.GetUid());
 }
 
 Time
@@ -263,7 +284,7 @@ DirectSimulator::Now() const
 Time
 DirectSimulator::GetDelayLeft(const EventId& id) const
 {
-    return IsExpired(id) ? Time() : TimeStep(id.GetTs()) - Now();
+    return IsExpired(id) ? Time() : Max(TimeStep(id.GetTs()) - Now(), Time());
 }
 
 Time
@@ -281,7 +302,7 @@ DirectSimulator::GetSystemId() const
 uint32_t
 DirectSimulator::GetContext() const
 {
-    return m_context;
+    return Freezer::IsPrograms(m_context) ? m_context & ~Freezer::PROGRAMS : m_context;
 }
 
 uint64_t

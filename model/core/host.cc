@@ -12,6 +12,7 @@
 #include "ns3/core-scheduler.h"
 #include "ns3/direct-simulator.h"
 #include "ns3/double.h"
+#include "ns3/freezer.h"
 #include "ns3/log.h"
 #include "ns3/prefetch.h"
 #include "ns3/run-queue.h"
@@ -182,6 +183,8 @@ Host::Submit(Time duration, Task done)
     {
         causes->Compute(this, coreTime, done);
     }
+    Freezer::Bind(done);
+    const Freezer::Scope ofRun;
     m_submitted += coreTime;
     ++m_unfinished;
     ScheduleTask(TimeStep(Reserve(coreTime)),

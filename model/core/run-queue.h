@@ -70,6 +70,10 @@ class RunQueue : public SimpleRefCount<RunQueue>
     double weight{1};           //!< of the process among others; fair scheduling only
     Time virtualTime;           //!< virtual run time, which CoreScheduler explains
 
+    /// The Freezer::Owner whose process this is; Freezer::RUN if several nodes share it.
+    std::optional<uint32_t> owner;
+    bool isStopped{false}; //!< its owner is frozen, and dispatches it when it is thawed
+
     bool HasWork() const
     {
         return !waiting.empty() || !returning.empty();

@@ -9,6 +9,7 @@
 #include "ns3/abort.h"
 #include "ns3/cause-observer.h"
 #include "ns3/direct-simulator.h"
+#include "ns3/freezer.h"
 #include "ns3/log.h"
 #include "ns3/pointer.h"
 #include "ns3/simulator.h"
@@ -78,6 +79,7 @@ Strand::Submit(Time duration, Executor::Task done)
     {
         causes->ComputeInTurn(done);
     }
+    Freezer::Bind(done);
     if (m_state == State::IDLE)
     {
         m_done.swap(done);

@@ -53,10 +53,7 @@ class NetworkCuts
     /// @return a cut that begins now, for the caller to fill in
     static Cut& Begin()
     {
-        if (m_all.empty())
-        {
-            Simulator::ScheduleDestroy(&NetworkCuts::Clear);
-        }
+        Bind();
         Cut& cut = m_all.emplace_back();
         cut.begin = Simulator::Now();
         m_lasting.push_back(&cut);
@@ -92,15 +89,36 @@ class NetworkCuts
         return m_all;
     }
 
+    static void NoteDelayStep() //!< a link has become slower
+    {
+        Bind();
+        m_hasDelayStep = true;
+    }
+
+    static bool HasDelayStep() //!< @return whether a link has ever become slower
+    {
+        return m_hasDelayStep;
+    }
+
   private:
+    static void Bind()
+    {
+        if (m_all.empty() && !m_hasDelayStep)
+        {
+            Simulator::ScheduleDestroy(&NetworkCuts::Clear);
+        }
+    }
+
     static void Clear()
     {
+        m_hasDelayStep = false;
         m_lasting.clear();
         m_all.clear();
     }
 
     static inline std::list<Cut> m_all;
     static inline std::vector<const Cut*> m_lasting;
+    static inline bool m_hasDelayStep{false};
 };
 
 } // namespace iotledger

@@ -9,6 +9,7 @@
 #include "ns3/abort.h"
 #include "ns3/counted.h"
 #include "ns3/double.h"
+#include "ns3/freezer.h"
 #include "ns3/log.h"
 #include "ns3/nstime.h"
 #include "ns3/simulator.h"
@@ -254,6 +255,7 @@ WorkloadRun::StartRound()
 void
 WorkloadRun::StartWorkers()
 {
+    const Freezer::Scope ofRun;
     const auto round = static_cast<uint32_t>(m_rounds.size());
     m_moduleStep.clear();
     NS_LOG_INFO("round " << round << ", " << m_spec.rounds[round].label);
@@ -317,6 +319,7 @@ WorkloadRun::MakeSettings(uint32_t worker)
 void
 WorkloadRun::EndOfWorker()
 {
+    const Freezer::Scope ofRun;
     if (--m_workersSending > 0)
     {
         return;
@@ -334,6 +337,7 @@ WorkloadRun::EndOfWorker()
 void
 WorkloadRun::EndRound()
 {
+    const Freezer::Scope ofRun;
     m_moduleStep.clear();
     m_roundEnded(static_cast<uint32_t>(m_rounds.size() - 1));
     if (m_rounds.size() < m_spec.rounds.size())

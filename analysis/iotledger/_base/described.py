@@ -10,9 +10,9 @@ if TYPE_CHECKING:
     from typing import Any
 
 FAULTS = (  # types of faults
-    "add-consenter", "alter-data", "compromise", "crash", "expire", "flood", "forge-endorsement", "link-down",
-    "partition", "remove-consenter", "replay", "replay-token", "restart", "revoke", "revoked-certificate", "sybil",
-    "tamper-key",
+    "add-consenter", "alter-data", "compromise", "crash", "degrade", "expire", "flood", "forge-endorsement", "freeze",
+    "link-down", "partition", "remove-consenter", "replay", "replay-token", "restart", "revoke", "revoked-certificate",
+    "sybil", "tamper-key",
 )
 
 ATTACKS = (  # those that are attacks
@@ -61,6 +61,24 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
             "help": (
                 "The network drops all traffic between these nodes and the others. Each group stays connected "
                 "within itself, and no node is notified."),
+        },
+    },
+    "degrade": {
+        "": {
+            "node": "a node or a site of the scenario",
+            "fields": "until from delay loss maxRate",
+            "help": (
+                "The node's link, or the links between the site and other sites, become slower or lossier. "
+                "Packets keep their order."),
+        },
+    },
+    "freeze": {
+        "": {
+            "node": "a node of the scenario",
+            "fields": "until",
+            "help": (
+                "The node's programs stop, as with SIGSTOP, and continue at until. Their connections stay open, "
+                "and the kernel accepts new ones."),
         },
     },
     "crash": {
@@ -950,6 +968,20 @@ EVENTS: dict[str, dict[str, Any]] = {
             "cause": "The reason.",
         },
     },
+    "degrade": {
+        "meaning": "The node's link, or its site's links, became slower or lossier.",
+        "fields": {},
+    },
+    "degrade-ended": {
+        "meaning": "A degradation of the node's link, or of its site's links, ended.",
+        "fields": {},
+    },
+    "degrade-missed": {
+        "meaning": (
+            "The fault degrade did not happen: the run ended first, or the fault had nothing to act on. The "
+            "column detail gives the reason."),
+        "fields": {},
+    },
     "eavesdropped": {
         "meaning": "The attacker decrypted data.",
         "fields": {},
@@ -1022,6 +1054,20 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {
             "channel": "The channel.",
         },
+    },
+    "freeze": {
+        "meaning": "The node's programs were frozen.",
+        "fields": {},
+    },
+    "freeze-ended": {
+        "meaning": "The node's programs were thawed, or crashed while they were frozen.",
+        "fields": {},
+    },
+    "freeze-missed": {
+        "meaning": (
+            "The fault freeze did not happen: the run ended first, or the fault had nothing to act on. The column"
+            " detail gives the reason."),
+        "fields": {},
     },
     "given-up": {
         "meaning": "The run stopped waiting after a timeout or limit. The column detail says what it was waiting for.",

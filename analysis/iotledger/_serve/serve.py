@@ -41,7 +41,7 @@ TEST_NETWORK = {"fabric": {"org1.example.com": 7051, "org2.example.com": 9051, "
                 "ca": {"org1.example.com": 7054, "org2.example.com": 8054, "org3.example.com": 11054}}
 # Events that are shown as they happen.
 SHOWN = ("crash", "restart", "link-down", "link-down-ended", "malformed", "refused", "lag-exceeded", "memory-limit",
-         "connection-limit", "partition", "partition-ended")
+         "connection-limit", "partition", "partition-ended", "freeze", "freeze-ended", "degrade", "degrade-ended")
 MOST_SHOWN = 100
 
 

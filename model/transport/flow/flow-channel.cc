@@ -558,6 +558,14 @@ void
 FlowChannel::Transmit(uint32_t bytes, Messages messages, uint64_t sentOfFirst, bool isEnd)
 {
     auto& network = *m_settings->network;
+    if (network.HasChanged())
+    {
+        m_latency = (network.GetLatency(m_route.from, m_route.to, HEADERS) +
+                     network.GetLatency(m_route.to, m_route.from, HEADERS))
+                        .GetTimeStep();
+        // After a step up, the variance makes TCP's timeout follow at once (RFC 6298, section 2.3).
+        m_roundTrip = std::max(m_roundTrip, m_latency);
+    }
     const uint32_t size = m_settings->segmentSize;
     const uint32_t segments = bytes <= size ? 1 : (bytes + size - 1) / size;
     const uint32_t last = bytes - (segments - 1) * size;
@@ -746,7 +754,6 @@ FlowChannel::Steps
 FlowChannel::GetRepaired(const FlowNetwork::Passage& passage, const Flight& flight)
 {
     auto& network = *m_settings->network;
-    const double loss = network.GetLoss(m_route.from, m_route.to);
     Steps repaired = passage.last.GetTimeStep();
     Steps wait = GetTimeout();
     if (passage.tail < passage.lost || passage.tail == 0)
@@ -766,7 +773,9 @@ FlowChannel::GetRepaired(const FlowNetwork::Passage& passage, const Flight& flig
     }
     const uint32_t size = flight.bytes / flight.segments;
     network.Count(m_route.from, m_route.to, int64_t{HEADERS + size} * passage.lost);
-    for (uint32_t attempt = 1; network.Draw(loss); ++attempt)
+    const Steps way = passage.last.GetTimeStep() - flight.sent;
+    const auto getLoss = [&] { return network.GetLoss(m_route, TimeStep(repaired - way)); };
+    for (uint32_t attempt = 1; network.Draw(getLoss()); ++attempt)
     {
         if (attempt > m_settings->dataRetries)
         {

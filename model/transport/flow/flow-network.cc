@@ -25,6 +25,12 @@ namespace
 
 constexpr uint32_t FIRST_ADDRESS = 0x0A000001; //!< 10.0.0.1 (RFC 1918, section 3)
 
+double
+GetStepsPerByte(const DataRate& rate)
+{
+    return 8 * Seconds(1).GetDouble() / static_cast<double>(rate.GetBitRate());
+}
+
 } // namespace
 
 TypeId
@@ -105,6 +111,31 @@ void
 FlowNetwork::SetLinkUp(uint32_t node, bool isUp)
 {
     m_nodes.at(node).isUp = isUp;
+}
+
+void
+FlowNetwork::Degrade(std::size_t number, const LinkDegradation& degradation)
+{
+    for (auto place = static_cast<uint32_t>(2 * number + 1); place <= 2 * number + 2; ++place)
+    {
+        Link& link = m_links.at(place);
+        Change& change = m_changes.emplace(place, Change{link.stepsPerByte, link.loss}).first->second;
+        change.cleared = std::max(change.cleared, link.last.end + link.delay + change.delay);
+        change.delay = degradation.delay.GetTimeStep();
+        change.lossEnd = degradation.lossEnd;
+        link.loss = change.loss + (1 - change.loss) * degradation.loss;
+        link.stepsPerByte = std::max(change.stepsPerByte,
+                                     degradation.maxRate ? GetStepsPerByte(*degradation.maxRate) : 0);
+    }
+}
+
+int64_t
+FlowNetwork::GetAddedDelay(uint32_t link, int64_t arrival) const
+{
+    const auto change = m_changes.find(link);
+    return change == m_changes.end()
+               ? 0
+               : std::max(change->second.delay, change->second.cleared - arrival);
 }
 
 void
@@ -215,6 +246,10 @@ FlowNetwork::Send(const Route& route, const Train& train)
             const Time before = TimeStep(duration - link.GetTime(train.last));
             pauses = i == 0 ? radio.GetPause(before).GetTimeStep() : 0;
         }
+        if (HasChanged())
+        {
+            delay += GetAddedDelay(route.links[i], start + link.GetTime(train.largest) + delay);
+        }
         if (auto* causes = CauseObserver::Get())
         {
             causes->Pass({ready - (end - duration), start - ready, end + pauses - last, delay},
@@ -251,6 +286,7 @@ FlowNetwork::GetLatency(uint32_t from, uint32_t to, uint32_t size)
     for (const uint32_t link : FindRoute(from, to).links) // link 0 takes no time
     {
         latency += m_links[link].GetTime(size) + m_links[link].delay;
+        latency += HasChanged() ? GetAddedDelay(link, DirectSimulator::GetSteps() + latency) : 0;
     }
     return TimeStep(latency);
 }
@@ -262,6 +298,19 @@ FlowNetwork::GetLoss(uint32_t from, uint32_t to)
     for (const uint32_t link : FindRoute(from, to).links)
     {
         survival *= 1 - m_links[link].loss;
+    }
+    return 1 - survival;
+}
+
+double
+FlowNetwork::GetLoss(const Route& route, Time at) const
+{
+    double survival = 1;
+    for (const uint32_t link : route.links)
+    {
+        const auto change = m_changes.find(link);
+        const bool isOver = change != m_changes.end() && at >= change->second.lossEnd;
+        survival *= 1 - (isOver ? change->second.loss : m_links[link].loss);
     }
     return 1 - survival;
 }
@@ -413,11 +462,7 @@ FlowNetwork::Link::ReserveBeside(const Busy& time, int64_t now)
 uint32_t
 FlowNetwork::AddLink(const LinkSpec& link, uint32_t queue)
 {
-    const double steps = 8 * Seconds(1).GetDouble(); // of a byte at 1 bit/s
-    m_links.push_back({steps / static_cast<double>(link.rate.GetBitRate()),
-                       link.delay.GetTimeStep(),
-                       link.loss,
-                       queue});
+    m_links.push_back({GetStepsPerByte(link.rate), link.delay.GetTimeStep(), link.loss, queue});
     return static_cast<uint32_t>(m_links.size() - 1);
 }
 

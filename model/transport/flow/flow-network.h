@@ -10,6 +10,7 @@
 #include "ns3/data-rate.h"
 #include "ns3/executor.h"
 #include "ns3/ipv4-address.h"
+#include "ns3/link-degradation.h"
 #include "ns3/nstime.h"
 #include "ns3/object.h"
 #include "ns3/radio.h"
@@ -116,6 +117,16 @@ class FlowNetwork : public Object
     /// sent from then on, in both directions; what is already under way arrives.
     void SetLinkUp(uint32_t node, bool isUp);
 
+    /// Replaces a link's degradation, for what is sent from now on. No train overtakes one that
+    /// was sent before. @param link the n-th that Join or Attach has made, from 0
+    void Degrade(std::size_t link, const LinkDegradation& degradation);
+
+    /// @return whether a link is degraded, or has been: latencies are then no constants.
+    bool HasChanged() const
+    {
+        return !m_changes.empty();
+    }
+
     /// @return whether the links of both nodes are up. A node always reaches itself.
     bool Carries(uint32_t from, uint32_t to) const
     {
@@ -147,6 +158,7 @@ class FlowNetwork : public Object
 
     /// @return the share of packets that the links between two nodes lose, one way.
     double GetLoss(uint32_t from, uint32_t to);
+    double GetLoss(const Route& route, Time at) const; //!< as far as it is known now
 
     /// Counts packets that take no time worth following: acknowledgements. @param bytes may be
     /// negative, if some that were counted were not sent after all @param wait before they are
@@ -202,7 +214,20 @@ class FlowNetwork : public Object
         Traffic traffic;
     };
 
+    /// What Degrade has done to a direction of a link.
+    struct Change
+    {
+        double stepsPerByte; //!< without the degradation
+        double loss;         //!< likewise
+        int64_t delay{0};    //!< added
+        int64_t cleared{0};  //!< when all that was sent before the change has left the link
+        Time lossEnd{};
+    };
+
     static constexpr uint32_t UNLIMITED = UINT32_MAX;
+
+    /// @return by how much a degradation delays a packet that would leave @p link at @p arrival.
+    int64_t GetAddedDelay(uint32_t link, int64_t arrival) const;
 
     uint32_t AddLink(const LinkSpec& link, uint32_t queue);
     Radio* FindRadio(uint32_t node) const;                //!< @return null: its link is a wire
@@ -215,6 +240,7 @@ class FlowNetwork : public Object
     Time m_lead;
     Ptr<UniformRandomVariable> m_random;
     std::vector<Ptr<Radio>> m_radios{nullptr};
+    std::unordered_map<uint32_t, Change> m_changes; //!< by place in m_links
 };
 
 } // namespace iotledger

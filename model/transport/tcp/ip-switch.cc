@@ -6,6 +6,7 @@
 
 #include "ip-switch.h"
 
+#include "ns3/direct-simulator.h"
 #include "ns3/ipv4-address.h"
 #include "ns3/network-cuts.h"
 #include "ns3/packet.h"
@@ -61,6 +62,38 @@ IpSwitch::SetUplink(Ptr<NetDevice> port)
 }
 
 void
+IpSwitch::Degrade(Ptr<NetDevice> port, Time delay, double loss, Ptr<UniformRandomVariable> random)
+{
+    auto& degradation = m_degradations[port->GetIfIndex()];
+    degradation = {delay, loss, random, degradation.cleared};
+}
+
+template <typename Next>
+bool
+IpSwitch::Pass(const Ptr<NetDevice>& port, bool isOutward, Next next)
+{
+    const auto found = m_degradations.find(port->GetIfIndex());
+    if (found == m_degradations.end())
+    {
+        return next();
+    }
+    auto& [delay, loss, random, cleared] = found->second;
+    if (loss > 0 && random->GetValue() < loss)
+    {
+        return false;
+    }
+    const Time now = GetNow();
+    Time& last = cleared[isOutward ? 1 : 0];
+    if (delay.IsZero() && last < now)
+    {
+        return next();
+    }
+    last = std::max(last, now + delay);
+    ScheduleTask(last - now, std::move(next));
+    return true;
+}
+
+void
 IpSwitch::NotifyNewAggregate()
 {
     if (!m_node && (m_node = GetObject<Node>()))
@@ -109,7 +142,18 @@ IpSwitch::Forward(Ptr<NetDevice> device,
     const Key key = MakeKey(header + offset, size);
     const auto found = Find(key);
     const auto& port = found != m_ports.end() && found->first == key ? found->second : m_uplink;
-    return port && port != device && port->Send(packet->Copy(), port->GetBroadcast(), protocol);
+    if (!port || port == device)
+    {
+        return false;
+    }
+    if (m_degradations.empty())
+    {
+        return port->Send(packet->Copy(), port->GetBroadcast(), protocol);
+    }
+    const auto send = [port, packet, protocol] {
+        return port->Send(packet->Copy(), port->GetBroadcast(), protocol);
+    };
+    return Pass(device, false, [this, port, send] { return Pass(port, true, send); });
 }
 
 IpSwitch::Key

@@ -11,9 +11,11 @@
 #include "ns3/net-device.h"
 #include "ns3/node.h"
 #include "ns3/object.h"
+#include "ns3/random-variable-stream.h"
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <utility>
 #include <vector>
 
@@ -43,6 +45,10 @@ class IpSwitch : public Object
     /// Sets the port for unknown addresses. Without an uplink, packets to them are dropped.
     void SetUplink(Ptr<NetDevice> port);
 
+    /// Delays and loses packets of the link at @p port from now on, in both directions. Packets keep
+    /// their order when the delay falls. @param loss share of packets @param random decides which
+    void Degrade(Ptr<NetDevice> port, Time delay, double loss, Ptr<UniformRandomVariable> random);
+
   protected:
     void NotifyNewAggregate() override;
     void DoDispose() override;
@@ -50,6 +56,18 @@ class IpSwitch : public Object
   private:
     using Key = std::array<uint64_t, 2>; //!< an address as a number, its high half first
     using Ports = std::vector<std::pair<Key, Ptr<NetDevice>>>;
+
+    struct Degradation
+    {
+        Time delay;
+        double loss{0};
+        Ptr<UniformRandomVariable> random;
+        std::array<Time, 2> cleared; //!< when the last packet goes on: inward, outward
+    };
+
+    /// Calls @p next when a packet has passed the degradation of @p port, unless it is lost there.
+    template <typename Next>
+    bool Pass(const Ptr<NetDevice>& port, bool isOutward, Next next);
 
     static Key MakeKey(const uint8_t* bytes, std::size_t size);
 
@@ -64,6 +82,7 @@ class IpSwitch : public Object
     Ptr<Node> m_node;
     Ports m_ports; //!< in the order of their addresses
     Ptr<NetDevice> m_uplink;
+    std::map<uint32_t, Degradation> m_degradations; //!< by the port's number at the node
 };
 
 } // namespace iotledger

@@ -7,6 +7,7 @@
 #include "linux-tcp-socket.h"
 
 #include "ns3/cause-observer.h"
+#include "ns3/network-cuts.h"
 #include "ns3/node.h"
 #include "ns3/ns3-compatibility.h"
 #include "ns3/point-to-point-net-device.h"
@@ -298,7 +299,10 @@ LinuxTcpSocket::EstimateRtt(const TcpHeader& header)
     const auto head = m_txBuffer->HeadSequence();
     const auto acked = header.GetAckNumber();
     const bool hasSample = !m_history.empty() && !m_history.front().retx;
-    if (m_state != SYN_SENT && acked > head && !hasSample && IsOfFirstSending(head))
+    // Once a delay has stepped up, the shortest round trip says nothing about an acknowledgement.
+    const bool trustsStamp = NetworkCuts::HasDelayStep() && header.HasOption(TcpOption::TS);
+    if (m_state != SYN_SENT && acked > head && !hasSample &&
+        (trustsStamp || IsOfFirstSending(head)))
     {
         // RFC 7323, section 4.1; Linux, tcp_ack_update_rtt.
         m_history.clear();

@@ -1,0 +1,133 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "link-degradations.h"
+
+#include "ns3/fault-groups.h"
+#include "ns3/network-section.h"
+#include "ns3/scenario-point.h"
+#include "ns3/scenario-quantity.h"
+#include "ns3/shared-network.h"
+#include "ns3/simulator.h"
+
+#include <algorithm>
+#include <memory>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+namespace
+{
+
+/// @return such as "delay +500ms, loss 0.01".
+std::string
+DescribeDegradation(const LinkDegradation& degradation)
+{
+    const auto& [delay, loss, maxRate, lossEnd] = degradation;
+    const std::string text = (delay.IsZero() ? "" : ", delay +" + quantity::FormatTime(delay)) +
+                             (loss == 0 ? "" : ", loss " + quantity::FormatNumber(loss)) +
+                             (maxRate ? ", at most " + quantity::FormatRate(*maxRate) : "");
+    return text.empty() ? "no change" : text.substr(2);
+}
+
+} // namespace
+
+void
+LinkDegradations::Install(SharedNetwork& network, int64_t stream)
+{
+    const auto own = std::make_shared<LinkDegradations>(network, stream);
+    network.faults.Handle("degrade",
+                          {[own](const NodeFault& fault) { own->Change(fault, true); },
+                           [own](const NodeFault& fault) { own->Change(fault, false); }});
+}
+
+LinkDegradations::LinkDegradations(SharedNetwork& network, int64_t stream)
+    : m_network(network),
+      m_stream(stream)
+{
+}
+
+void
+LinkDegradations::Change(const NodeFault& fault, bool begins)
+{
+    if (!m_random)
+    {
+        m_random = CreateObject<UniformRandomVariable>();
+        m_random->SetStream(m_stream);
+        const auto& links = m_network.topology->GetLinks();
+        for (std::size_t i = 0; i < links.size(); ++i)
+        {
+            links[i].isTrunk ? m_trunks.push_back(i) : void(m_ownLinks[links[i].from] = i);
+        }
+    }
+    auto degradation = ReadDegradation(fault);
+    degradation.lossEnd =
+        fault.until.IsZero() ? Time::Max() : Simulator::Now() + fault.until - fault.at;
+    const auto& group = fault.fields.at("group");
+    for (const std::size_t link : FindLinks(fault))
+    {
+        auto& causes = m_causes[link];
+        Cause& cause = causes.emplace(group, Cause{degradation}).first->second;
+        cause.nodes += begins ? 1 : -1;
+        if (cause.nodes == 0)
+        {
+            causes.erase(group);
+        }
+        Apply(link);
+    }
+    const auto site = fault.fields.find("site");
+    const auto where = site == fault.fields.end() ? "" : "links of " + site->second + ": ";
+    m_network.events.Add(fault.node,
+                         begins ? "degrade" : "degrade-ended",
+                         begins ? where + DescribeDegradation(degradation) : "");
+}
+
+/// @return places in NetworkTopology::GetLinks
+std::vector<std::size_t>
+LinkDegradations::FindLinks(const NodeFault& fault)
+{
+    const auto site = fault.fields.find("site");
+    if (site == fault.fields.end())
+    {
+        return {m_ownLinks.at(m_network.faults.GetNode(fault.node)->GetId())};
+    }
+    const auto others = ListOtherSide(fault);
+    const auto& sites = m_network.scenario.Get<NetworkSettings>().sites; // one for each switch
+    const auto joins = [&](uint32_t one, uint32_t other) {
+        return sites[one].name == site->second &&
+               (others.empty() || std::count(others.begin(), others.end(), sites[other].name) > 0);
+    };
+    std::vector<std::size_t> found;
+    for (const std::size_t trunk : m_trunks)
+    {
+        const auto& link = m_network.topology->GetLinks()[trunk];
+        if (joins(link.from, link.to) || joins(link.to, link.from))
+        {
+            found.push_back(trunk);
+        }
+    }
+    return found;
+}
+
+void
+LinkDegradations::Apply(std::size_t link)
+{
+    LinkDegradation all{Time(), 0, std::nullopt, Time()};
+    for (const auto& [group, cause] : m_causes[link])
+    {
+        const auto& one = cause.degradation;
+        all.delay += one.delay;
+        all.loss += (1 - all.loss) * one.loss;
+        all.maxRate = all.maxRate ? one.Limit(*all.maxRate) : one.maxRate;
+        all.lossEnd = one.loss > 0 ? std::max(all.lossEnd, one.lossEnd) : all.lossEnd;
+    }
+    m_network.topology->Degrade(link, all, m_random);
+}
+
+} // namespace iotledger
+} // namespace ns3
