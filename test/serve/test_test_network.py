@@ -5,6 +5,7 @@
 
 import base64
 import contextlib
+import csv
 import http.client
 import json
 import socket
@@ -79,14 +80,18 @@ def test_authority_refuses_bad_requests_and_goes_on(tmp_path):
         served.stop()
 
 
-def test_option_opens_the_ports_of_the_test_network_with_its_files(tmp_path):
+def serve_test_network(folder, scenario, *arguments):
+    """Serves into `out`, in a network namespace, where the test network's ports are free."""
     alone = ["unshare", "--net", "--map-root-user", "sh", "-c", 'ip link set lo up && exec "$@"', "sh"]
     if subprocess.run([*alone, "true"], capture_output=True).returncode != 0:
         pytest.skip("no network namespace can be made here")
-    (tmp_path / "s.yaml").write_text("network: { transport: tcp, fidelity: message }\nfabric: {}\n")
+    (folder / "s.yaml").write_text("network: { transport: tcp, fidelity: message }\n" + scenario)
+    subprocess.run([*alone, *PROGRAM, "serve", "s.yaml", "--test-network", "--out", "out", *arguments],
+                   cwd=folder, capture_output=True, check=True)
 
-    subprocess.run([*alone, *PROGRAM, "serve", "s.yaml", "--test-network", "--duration", "1ms", "--out", "out"],
-                   cwd=tmp_path, capture_output=True, check=True)
+
+def test_option_opens_the_ports_of_the_test_network_with_its_files(tmp_path):
+    serve_test_network(tmp_path, "fabric: {}\n", "--duration", "1ms")
 
     assert ports_of(tmp_path / "out/connect").items() >= {
         ("fabric", "peer1.org1"): 7051, ("fabric", "peer1.org2"): 9051, ("orderer", "orderer1"): 7050,
@@ -100,3 +105,18 @@ def test_option_opens_the_ports_of_the_test_network_with_its_files(tmp_path):
     root = json.loads((folder / "msp/config.yaml").read_text())["NodeOUs"]["ClientOUIdentifier"]["Certificate"]
     assert root == "cacerts/localhost-8054-ca-org2.pem" and (folder / "msp" / root).is_file()
     assert peer["tlsCACerts"]["pem"] == (folder / "peers/peer0.org2.example.com/tls/ca.crt").read_text()
+
+
+@pytest.mark.parametrize("key, code", [("", "VALID"), ("version: 2.4,", "ABORTED")])
+def test_option_allows_purging_unless_an_older_version_is_chosen(tmp_path, key, code):
+    """The test network's configtx.yaml has the application capability V2_5."""
+    scenario = f"fabric: {{ {key} organizations: 1, chaincode: key-value }}\n" \
+               "workload:\n" \
+               "  operations: { purge: { function: PurgePrivate, arguments: [_implicit_org_Org1MSP, k] } }\n" \
+               "  rounds: [{ label: r, operation: purge, txNumber: 1,\n" \
+               "             rateControl: { type: fixed-rate, opts: { tps: 1 } } }]\n"
+
+    serve_test_network(tmp_path, scenario, "--duration", "30s", "--speed", "100")
+
+    with open(tmp_path / "out/0001/run1/transactions.csv", encoding="utf-8") as table:
+        assert [row["code"] for row in csv.DictReader(table)] == [code]

@@ -34,7 +34,7 @@ def add_parser(commands: Commands) -> None:
                            f"a comma-separated list gives one port per {each}")
     serve.add_argument("--test-network", action="store_true",
                        help="use TLS and the ports of the fabric-samples test network: 7051 and 9051 for peers, 7050 "
-                       "for an orderer, 7054 and 8054 for certificate authorities")
+                       "for an orderer, 7054 and 8054 for certificate authorities; fabric.version defaults to 2.5")
     serve.add_argument("--broker", metavar="HOST:PORT", type=_address,
                        help="connect the simulated clients to this real broker")
     serve.add_argument("--speed", metavar="FACTOR", type=_speed, default=1.0,
