@@ -135,10 +135,10 @@ int
 main(int argc, char* argv[])
 {
     std::string folder = "results/own-consensus";
-    std::string faults = "[]";
+    std::string crashed;
     CommandLine commandLine(__FILE__);
     commandLine.AddValue("out", "Folder for the results", folder);
-    commandLine.AddValue("faults", "Such as [{ type: crash, node: orderer3, at: 1s }]", faults);
+    commandLine.AddValue("crashed", "Orderers that are down, such as orderer2,orderer3", crashed);
     commandLine.Parse(argc, argv);
 
     OWN_CONSENSUS.Register("fixed-leader",
@@ -149,7 +149,10 @@ main(int argc, char* argv[])
     {
         auto scenario = Scenario::Parse(SCENARIO);
         scenario.Set("fabric.OrdererType", type);
-        scenario.Set("faults", faults);
+        if (!crashed.empty())
+        {
+            scenario.Set("faults", "[{ type: crash, node: [" + crashed + "] }]");
+        }
         std::filesystem::create_directories(folder + "/" + type);
         RunScenario(scenario, 1, folder + "/" + type);
         std::cout << "wrote " << folder << "/" << type << "/blocks.csv\n";

@@ -86,20 +86,20 @@ def test_a_handler_arrivals_a_rate_controller_and_a_fault_schedule_in_cpp_have_t
 
 
 def test_a_consensus_of_ones_own_decides_in_a_round_trip_and_needs_a_majority(tmp_path):
-    def tables(faults):
-        run("own-consensus", f"--out={tmp_path}", f"--faults={faults}")
+    def tables(*options):
+        run("own-consensus", f"--out={tmp_path}", *options)
         return (pandas.read_csv(tmp_path / "fixed-leader" / f"{name}.csv") for name in ("blocks", "transactions"))
 
-    blocks, transactions = tables("[]")
+    blocks, transactions = tables()
     assert list(transactions["code"]) == ["VALID"] * 40
     # A message crosses two links of 10 ms.
     consensus = blocks["agreed_s"] - blocks["cut_s"]
     assert 0.040 < consensus.min() <= consensus.median() < 0.042
 
-    blocks, _ = tables("[{ type: crash, node: orderer3, at: 0s }]")
+    blocks, _ = tables("--crashed=orderer3")
     assert blocks["agreed_s"].notna().sum() > 5 and blocks.dropna(subset=["cut_s"])["agreed_s"].notna().all()
 
-    _, transactions = tables("[{ type: crash, node: [orderer2, orderer3], at: 0s }]")
+    _, transactions = tables("--crashed=orderer2,orderer3")
     assert "VALID" not in set(transactions["code"])
 
 
