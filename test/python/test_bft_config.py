@@ -201,3 +201,15 @@ def test_solo_applies_a_configuration_update():
     codes = result.transactions.sort_values("id")["code"]
     assert "config" in set(result.blocks.query("number > 0")["reason"])
     assert codes.iloc[0] == "VALID" != codes.iloc[-1]
+
+
+def test_find_names_the_single_decision_at_a_time_as_the_limit_of_bft(tmp_path):
+    scenario = ledger("OrdererType: BFT, organizations: 1, BatchSize: { MaxMessageCount: 2 }")
+    scenario.set("network.link.delay", "50ms")
+
+    limit = il.find(scenario, "tps", "p95 latency < 2s", start=4, tries=5, out=tmp_path, jobs=1)
+
+    # A decision takes three messages, each over two links, and holds two transactions.
+    capacity = 2 / (3 * 2 * 0.05)
+    assert capacity / 2 < limit.value < 1.5 * capacity
+    assert "BFT ordering, which decides one block at a time" in str(limit)

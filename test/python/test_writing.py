@@ -74,7 +74,7 @@ MISTAKES = [
     ("BatchTimeout: 1s", "BatchTimeout: 1"), ("'MillMSP", "'MilMSP"), ("ElectionTick: 30", "ElectionTick: many"),
     ("txNumber: 5", "txNumber: all"), ("tps: 5", "tsp: 5"), ("operation: ReadAsset", "operation: Read"),
     ("type: fixed-load", "type: fixed-lod"), ("interval: 60s", "interval: 60"), ("duration: 2min", "duration: 2 mins"),
-    ("count: 20", "number: 20"), ("plant:sensor", "plant:senser"), ("type: link-down", "type: partition"),
+    ("count: 20", "number: 20"), ("plant:sensor", "plant:senser"), ("type: link-down", "type: netsplit"),
     ("until: 40s", "until: 10s"), ("peer2.farm", "peer2.shop"), ("[0, 1]", "[0, 3]"), ("[1MB, 2MB]", "[1MB, 20MB]"),
     ("name: chain", "title: chain"), ("latency < 1s", "latency below 1s")]
 OF_STRUCTURE = [
