@@ -194,7 +194,8 @@ DescribeFabric()
             "Time without a message from the leader after which a follower asks for a view change.")
             .AtLeast(MilliSeconds(1)),
         smartBft("LeaderHeartbeatCount", Form::COUNT, "10",
-            "Number of heartbeats that an idle leader sends within LeaderHeartbeatTimeout."),
+            "Number of heartbeats that an idle leader sends within LeaderHeartbeatTimeout, "
+            "but at most one per second.").UpTo(10'000),
         smartBft("CollectTimeout", Form::TIME, "1s",
             "Time that an orderer waits for the others to report their views, after it has fetched "
             "missing blocks.").AtLeast(MilliSeconds(1)),

@@ -178,7 +178,8 @@ def test_a_bft_profile_that_fabric_refuses_is_refused(tmp_path, right, wrong, wo
 
 def test_solo_is_one_orderer_that_cuts_by_the_batch_timeout_and_survives_a_restart():
     scenario = ledger("OrdererType: solo, BatchTimeout: 300ms",
-                      "faults: [{ type: crash, node: leader, at: 850ms, until: 950ms }]").set("network.link.delay", "10us")
+                      "faults: [{ type: crash, node: leader, at: 850ms, until: 950ms }]")
+    scenario.set("network.link.delay", "10us")
     scenario.set("workload.rounds", [{"label": "w", "operation": "CreateAsset", "txNumber": 200,
                                       "rateControl": {"type": "fixed-rate", "opts": {"tps": 20}}}])
 

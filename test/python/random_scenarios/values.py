@@ -43,6 +43,7 @@ BOUNDS = {
     "fabric.orderers": ("1", "5"),
     "fabric.channels": ("1", "3"),
     "fabric.EtcdRaft.TickInterval": ("100ms", "10s"),
+    "fabric.SmartBFT.RequestBatchMaxInterval": ("10ms", "100s"),
     "fabric.gossip.publishStateInfoInterval": ("100ms", "1000s"),
     "fabric.gossip.aliveTimeInterval": ("100ms", "1000s"),
     "fabric.gossip.aliveExpirationTimeout": ("100ms", "1000s"),
