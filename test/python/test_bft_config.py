@@ -5,6 +5,7 @@
 
 import iotledger as il
 import pytest
+from iotledger._serve import serve
 
 LOAD = """
 network: { fidelity: message }
@@ -93,6 +94,15 @@ def test_bft_defaults_to_fabric_3_and_four_orderers_and_raft_keeps_its_defaults(
     assert [str(own.get("fabric.version")) for own in (bft, raft)] == ["3.1", "2.4"]
     assert [int(own.get("fabric.orderers")) for own in (bft, raft)] == [4, 3]
     assert warned(bft) == warned(il.Scenario.parse(bft.to_yaml())) == []
+
+
+@pytest.mark.parametrize("kind, version", [("etcdraft", "2.5"), ("BFT", "3.1")])
+def test_the_test_network_defaults_to_a_release_that_has_the_type(kind, version):
+    scenario = ledger(f"OrdererType: {kind}", "serve: { fabric: [{ node: guest1 }] }")
+
+    point = serve.choose_point(scenario.core, serve.Wishes(is_test_network=True))
+
+    assert point.get("fabric.version") == version
 
 
 def test_the_points_of_a_sweep_over_the_type_differ_only_in_it():

@@ -106,7 +106,8 @@ def choose_point(scenario: _core.Scenario, wishes: Wishes) -> _core.Scenario:
             point.set(f"serve.{protocol}", "[{node: guest1}]", f"--{protocol}")
     if wishes.is_test_network:
         point.set("network.transport", "tls", "--test-network")
-        if "fabric.version" not in point.written:  # its configtx.yaml has the application capability V2_5
+        # Its configtx.yaml has the application capability V2_5. BFT has a later default of its own.
+        if "fabric.version" not in point.written and point.get("fabric.OrdererType") != "BFT":
             point.set("fabric.version", "2.5", "--test-network")
     return point
 
