@@ -11,6 +11,7 @@
 #include "ns3/fabric-message.h"
 #include "ns3/nstime.h"
 #include "ns3/protobuf-coding.h"
+#include "ns3/simulator.h"
 #include "ns3/uinteger.h"
 
 #include <iterator>
@@ -26,20 +27,38 @@ namespace
 
 constexpr const char* STEP = "/orderer.Cluster/Step";
 constexpr const char* NODE_STEP = "/orderer.ClusterNodeService/Step";
+constexpr int64_t RECONNECTION_STEP = 100; //!< [ms] a tenth of the shortest back-off
 
 } // namespace
 
-ClusterLink::ClusterLink(Ptr<GrpcClient> client, uint32_t sendBuffer, Lost lost)
+ClusterLink::ClusterLink(Ptr<GrpcClient> client,
+                         uint32_t sendBuffer,
+                         Lost lost,
+                         bool keepsConnecting)
     : m_client(std::move(client)),
       m_sendBuffer(sendBuffer),
-      m_lost(std::move(lost))
+      m_lost(std::move(lost)),
+      m_keepsConnecting(keepsConnecting)
 {
 }
 
 ClusterLink::~ClusterLink()
 {
+    m_reconnection.Cancel();
     m_streams.clear();
     m_client->Close();
+}
+
+void
+ClusterLink::KeepConnecting()
+{
+    if (m_keepsConnecting && !m_client->IsConnected() && m_reconnection.IsExpired())
+    {
+        m_client->Connect(); // does nothing during a back-off
+        m_reconnection = Simulator::Schedule(MilliSeconds(RECONNECTION_STEP),
+                                             &ClusterLink::KeepConnecting,
+                                             this);
+    }
 }
 
 StreamSender&
@@ -49,6 +68,7 @@ ClusterLink::GetStream(const std::string& channel, Kind kind, uint64_t from)
     if (!sender || sender->GetStream()->HasEnded())
     {
         const auto stream = m_client->Open(from == 0 ? STEP : NODE_STEP);
+        KeepConnecting();
         if (kind == Kind::CONSENSUS)
         {
             stream->SetEndedCallback([this, channel](const GrpcStatus&) { m_lost(channel); });
@@ -209,7 +229,10 @@ OrdererCluster::Find(const HostPort& address)
         return nullptr;
     }
     auto& link = m_links[name];
-    link = std::make_unique<ClusterLink>(client, m_context.release->clusterSendBuffer, m_lost);
+    const auto& release = *m_context.release;
+    const bool keepsConnecting = std::stoi(release.version) >= 3; // measured only with Fabric 3.1.4
+    link =
+        std::make_unique<ClusterLink>(client, release.clusterSendBuffer, m_lost, keepsConnecting);
     return link.get();
 }
 

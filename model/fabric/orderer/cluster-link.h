@@ -44,7 +44,9 @@ class ClusterLink
 
     /// @param sendBuffer how many Raft messages may wait on a stream
     /// @param lost is told when a stream of Raft messages breaks
-    ClusterLink(Ptr<GrpcClient> client, uint32_t sendBuffer, Lost lost);
+    /// @param keepsConnecting whether to try again after each back-off, as grpc-go does. Otherwise
+    /// only the next message does, so that the back-off grows too slowly if messages are rare.
+    ClusterLink(Ptr<GrpcClient> client, uint32_t sendBuffer, Lost lost, bool keepsConnecting);
     ~ClusterLink();
 
     /// @param metadata see ActiveNodeTracker @return false if the message is lost.
@@ -89,11 +91,14 @@ class ClusterLink
     /// @param from 0: a stream of orderer.Cluster
     StreamSender& GetStream(const std::string& channel, Kind kind, uint64_t from = 0);
     bool HasRoom(StreamSender& sender) const; //!< ends the stream if it has none
+    void KeepConnecting();
 
     Ptr<GrpcClient> m_client;
     std::size_t m_sendBuffer; //!< Raft messages
     Lost m_lost;
+    bool m_keepsConnecting;
     std::map<std::pair<std::string, Kind>, std::unique_ptr<StreamSender>> m_streams;
+    EventId m_reconnection;
 };
 
 /// @brief One orderer's connections to the others. Internal.
