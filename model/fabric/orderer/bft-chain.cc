@@ -106,6 +106,10 @@ BftChain::BftChain(const OrdererContext& context,
 BftChain::~BftChain()
 {
     m_alarm.Cancel();
+    for (const auto& [sender, ingress] : m_ingress)
+    {
+        ingress->Dispose();
+    }
 }
 
 template <typename Value>
@@ -204,13 +208,20 @@ BftChain::Pool(Submission submission)
 void
 BftChain::Receive(uint64_t sender, const SharedBytes& message, const SharedBytes& /* metadata */)
 {
-    m_thread.Post([this, sender, message] {
-        m_thread.Compute(m_context.costs->receive.Of(message.GetSize()));
+    auto& ingress = m_ingress[sender];
+    if (!ingress)
+    {
+        ingress = CreateObject<Strand>(m_context.environment.process);
+    }
+    const auto handle = [this, sender, message] {
         if (const auto decoded = DecodeMessage<fabric::BftMessage>(message))
         {
             m_node.Receive(sender, *decoded, Simulator::Now());
         }
-    });
+    };
+    const auto& costs = *m_context.costs;
+    ingress->Submit(costs.receive.Of(message.GetSize()) + costs.vote.Of(message.GetSize()),
+                    m_life.Bind([this, handle] { m_thread.Post(handle); }));
 }
 
 /// Wakes the node if that is due, and sets the alarm for the next time.

@@ -13,7 +13,9 @@
 #include "ns3/bft-thread.h"
 #include "ns3/consensus-chain.h"
 #include "ns3/orderer-observer.h"
+#include "ns3/strand.h"
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -29,6 +31,7 @@ namespace iotledger
  *
  * An envelope is acknowledged when it is in the request pool. Every orderer verifies each envelope
  * of a proposal again, on all cores, and synchronizes its write-ahead log twice for a block.
+ * Messages of different senders are received in parallel, and then handled by one thread.
  *
  * An orderer that tells OrdererLie::OMIT keeps envelopes out of its pool, and never asks for a view
  * change nor helps with one.
@@ -96,6 +99,7 @@ class BftChain : public ConsensusChain, private BftApplication
     std::optional<OrderedBlock> m_opened;
     BftVerifier m_verifier;
     BftEquivocator m_equivocator;
+    std::map<uint64_t, Ptr<Strand>> m_ingress; //!< by sender: the goroutine that reads its stream
     BftThread m_thread;
     BftNode m_node;
     std::unique_ptr<BftSynchronizer> m_synchronizer;

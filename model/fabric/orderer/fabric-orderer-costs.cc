@@ -115,6 +115,7 @@ FabricOrdererCosts::GetTypeId()
         AddCost<&Costs::deliver>(id, "Deliver", "sending a block to a receiver", us(100), us(5));
         AddCost<&Costs::verify>(id, "Verify", "checking an envelope of a proposal", us(100), us(5));
         AddCost<&Costs::decide>(id, "Decide", "a decision of SmartBFT", us(1000), us(20));
+        AddCost<&Costs::vote>(id, "Vote", "handling a message of SmartBFT", us(400), us(0));
         return id;
     }();
     return tid;

@@ -58,6 +58,7 @@ class FabricOrdererCosts : public Object
 
     Cost verify; //!< BFT: decoding an envelope of a proposal and evaluating its policy
     Cost decide; //!< BFT: the rest of a decision: digests, copies and handing over between threads
+    Cost vote;   //!< BFT: what a received message takes in addition to receive: queues and log
 
   private:
     template <Cost FabricOrdererCosts::*cost>
