@@ -25,7 +25,7 @@ from .._runs import sweeps
 from .._runs.scenario import Scenario
 from .comparison import Comparison, write_csv
 from .fabric_3_bytes import measure_metadata, measure_traffic
-from .fabric_3_runs import MEASURED, Experiment, can_simulate, make_scenario, read_experiments
+from .fabric_3_runs import MEASURED, Experiment, make_scenario, read_experiments
 from .validation_runs import ROUND
 
 REPETITIONS = 3
@@ -78,13 +78,9 @@ def run(out: Path, jobs: int | None, folder: Path = MEASURED, stream: IO[str] | 
 
     @throws RunsError for what the folder holds; SweepError if a run failed
     """
-    experiments = read_experiments(folder)
-    known = [experiment for experiment in experiments if can_simulate(experiment.settings["ordering"])]
-    rows = compare(known, out, jobs, progress=for_stream())
+    rows = compare(read_experiments(folder), out, jobs, progress=for_stream())
     write_csv(rows, out / "comparison.csv")
     print_results(rows, stream)
-    if len(known) < len(experiments):
-        print(f"left out: {len(experiments) - len(known)} settings with BFT, which is not simulated", file=stream)
     print(f"results: {out / 'comparison.csv'}", file=stream)
 
 

@@ -20,10 +20,11 @@ from .._base.progress import Progress, for_stream
 from .._runs.scenario import Scenario
 from .comparison import Comparison, write_csv
 from .fabric_3 import EXACT_PERCENT, REPETITIONS, TIME_PERCENT, simulate
-from .fabric_3_runs import MEASURED, can_simulate, make_network
+from .fabric_3_runs import MEASURED, make_network
 
-QUANTITIES = {"new_leader_s": "new leader", "next_block_s": "next block", "failed_submits": "failed Submits",
-              "unanswered": "no commit status"}
+QUANTITIES = {"new_leader_s": "new leader", "next_block_s": "next block", "caught_up_s": "caught up",
+              "suspected_s": "peer's suspicion", "failed_submits": "failed Submits",
+              "failed_for_good": "of these not committed", "unanswered": "no commit status"}
 # An idle network is simulated as two transactions with the fault between them. It follows the first one by half the
 # time between two heartbeats of BFT, since the real phase is not known.
 IDLE = {"rate": 1 / 80, "load_s": 160, "fault_s": 3.0}
@@ -48,8 +49,6 @@ def run(out: Path, jobs: int | None, stream: IO[str] | None = None) -> None:
     rows = compare(out, jobs, progress=for_stream())
     write_csv(rows, out / "comparison.csv")
     print_results(rows, stream)
-    if left_out := len(read_faults()) - len({row.source for row in rows}):
-        print(f"left out: {left_out} runs whose ordering service or fault is not simulated", file=stream)
     print(f"results: {out / 'comparison.csv'}", file=stream)
 
 
@@ -73,19 +72,22 @@ def make_scenario(real: Mapping[str, Any]) -> Scenario:
 def compare(out: Path, jobs: int | None, names: Collection[str] = (), repetitions: int = REPETITIONS,
             progress: Progress | None = None) -> list[Comparison]:
     """Makes the runs that are not there yet. @param names of the runs to compare; none: all"""
-    faults = [real for real in read_faults()
-              if (not names or real["run"] in names) and can_simulate(real["ordering"], real["fault"])]
+    faults = [real for real in read_faults() if not names or real["run"] in names]
     simulate([make_scenario(real) for real in faults], out, jobs, repetitions, progress)
     rows = []
     for real in faults:
-        found = pd.DataFrame([measure(out / real["run"] / f"run{number}", real["fault_s"])
-                              for number in range(1, repetitions + 1)]).mean(skipna=False)
+        runs = pd.DataFrame([measure(out / real["run"] / f"run{number}", real["fault_s"])
+                             for number in range(1, repetitions + 1)])
+        found = runs.mean(skipna=False)
+        found["suspected_s"] = runs["suspected_s"].mean()  # of the runs in which a peer had chosen the frozen orderer
         for column, name in QUANTITIES.items():
             if math.isnan(real[column]):
                 continue
             is_time = column.endswith("_s")
-            # Raft draws its election timeout at random, whereas BFT's timers are fixed.
-            limit = TIME_PERCENT if is_time and real["ordering"] == "Raft" else EXACT_PERCENT
+            # BFT's timers are fixed. Raft's election timeout is random, and so is the back-off after which gRPC finds
+            # a restarted follower.
+            needs_follower = real["fault"] == "crash" and real["back"] not in ("", "orderer1")
+            limit = TIME_PERCENT if needs_follower or (is_time and real["ordering"] == "Raft") else EXACT_PERCENT
             kind, unit = (Comparison, "s") if is_time else (Count, "1")
             rows.append(kind(real["run"], name, real["ordering"], unit, real[column], found[column], limit, "check"))
     return rows
@@ -96,12 +98,16 @@ def measure(folder: Path, fault_s: float) -> dict[str, float]:
     events = pd.read_csv(folder / "events.csv")
     table = pd.read_csv(folder / "transactions.csv")
     fault = events["time_s"][events["event"] == "load-began"].iloc[0] + fault_s
-    elected = events["time_s"][(events["event"] == "leader-elected") & (events["time_s"] > fault)]
+    first = events[events["time_s"] > fault].groupby("event")["time_s"].min() - fault
+    failed = table[table["endorsed_s"].notna() & table["ordered_s"].isna()]
+    unconfirmed = pd.read_csv(folder / "unconfirmed.csv") if len(failed) else pd.DataFrame(columns=["id", "outcome"])
+    committed = unconfirmed["id"][unconfirmed["outcome"] == "committed"]
     agreed = pd.read_csv(folder / "blocks.csv")["agreed_s"].dropna().sort_values()
     pauses = agreed.diff()[agreed > fault]
-    return {"new_leader_s": elected.min() - fault,
+    return {"new_leader_s": first.get("leader-elected", math.nan), "caught_up_s": first.get("caught-up", math.nan),
+            "suspected_s": first.get("censorship-suspected", math.nan),
             "next_block_s": agreed[pauses.idxmax()] - fault if len(pauses) else math.nan,
-            "failed_submits": float((table["endorsed_s"].notna() & table["ordered_s"].isna()).sum()),
+            "failed_submits": float(len(failed)), "failed_for_good": float((~failed["id"].isin(committed)).sum()),
             "unanswered": float((table["ordered_s"].notna() & table["committed_s"].isna()).sum())}
 
 
@@ -109,7 +115,7 @@ def print_results(rows: Sequence[Comparison], stream: IO[str] | None = None) -> 
     """Prints a line for each run, and how many values are within their limits."""
     console = Console(file=stream, highlight=False, markup=False, emoji=False)
     if not console.is_terminal:
-        console.width = 130
+        console.width = 170
     table = Table("run", *(name + " [s]" * column.endswith("_s") for column, name in QUANTITIES.items()),
                   title="Fabric 3.1.4, faults: measured / simulated (* out of tolerance)", header_style="bold")
     cells = {(row.source, row.item): f"{row.published:.3g} / {row.simulated:.3g}{'' if row.holds else ' *'}"

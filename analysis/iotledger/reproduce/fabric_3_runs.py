@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import functools
 import json
 import math
 import re
@@ -15,6 +14,7 @@ from typing import Any, Mapping, Sequence
 
 import numpy as np
 
+from .._base.points import parse_quantity
 from .._runs.scenario import Scenario
 from .saved_table import COUNT, NUMBER, NoHeader, Row, SavedTable, TableError
 from .validation_runs import ROUND, RunsError
@@ -22,7 +22,8 @@ from .validation_runs import ROUND, RunsError
 MEASURED = Path(__file__).with_name("fabric-3-runs")
 COSTS = "epyc-2-core-3.1"
 # The experiments that tools/fit_fabric_3.py reads. No other one has an effect on the costs.
-FITTED = ("leveldb-create-k1", "raft4-50tps", "raft4-full1-k40", "raft4-k100", "alt-raft4-full100")
+FITTED = ("leveldb-create-k1", "raft4-50tps", "raft4-full1-k40", "raft4-k100", "alt-raft4-full100", "alt-leveldb",
+          "bft4-lone", "bft4-50tps", "bft4-full1-k40", "bft4-k100", "bft7-k100")
 QUIET = 0.12  # cores that other programs may have used in a run whose times are compared
 REPEAT = re.compile(r"-r2(?=-|$)|(?<=[a-z0-9])-[1-4]$")  # what sets the name of a repeat apart
 NEEDED = ("run", "ordering", "orderers", "batchtimeout", "maxmessagecount", "load", "n")
@@ -31,7 +32,7 @@ KINDS = {**dict.fromkeys(("orderers", "maxmessagecount", "in_flight", "n"), COUN
     "tx_per_block", "tx_per_block_max", "envelope_bytes", "block_bytes", "metadata_bytes_peer", "signatures",
     "leader_decided_p50_ms", "bytes_among_orderers", "bytes_peers_to_orderers", "bytes_orderers_to_peers",
     "cpu_leader_s", "cpu_follower_s", "cpu_peer_s", "cpu_chaincode_s", "cpu_client_s", "cpu_window_s",
-    "other_cores"), NUMBER)}
+    "other_cores", "first_block_s"), NUMBER)}
 KEYS = {"fabric.BatchTimeout": "batchtimeout",
         **{f"fabric.BatchSize.{name}": name.lower()
            for name in ("MaxMessageCount", "AbsoluteMaxBytes", "PreferredMaxBytes")},
@@ -40,6 +41,9 @@ KEYS = {"fabric.BatchTimeout": "batchtimeout",
 # The real networks had ordered transactions before a run, so their gateways were connected to the orderers.
 WARM_UP = {"label": "warm-up", "operation": "CreateAsset", "txNumber": 30, "report": False,
            "rateControl": {"type": "closed-loop", "opts": {"slots": 30}}}
+PAUSE = 1.0  # [s] after the warm-up
+COMMIT_LAG = 0.04  # [s] from the last decision of the warm-up to its end
+BFT_INTERVAL = "50ms"  # of fabric-samples
 ORDERINGS = ("Raft", "BFT")
 LOADS = ("closed", "closed with pauses", "poisson", "fixed")
 
@@ -68,17 +72,6 @@ class Experiment:
         return not any(run["other_cores"] > QUIET for run in self.runs)
 
 
-@functools.cache
-def can_simulate(ordering: str, fault: str = "crash") -> bool:
-    """Whether scenarios know an ordering service and a type of fault. Runs with others are reported as left out."""
-    try:
-        make_network("probe", ordering, 4, {"txNumber": 1, "rateControl": {"type": "fixed-rate"}}).set(
-            "faults", [{"type": fault, "node": "orderer1", "at": "1s"}])
-    except ValueError:
-        return False
-    return True
-
-
 def is_fabric_3(folder: Path) -> bool:
     """Whether a folder's summary.csv has the columns of these runs, rather than those of Fabric 2.4."""
     try:
@@ -101,11 +94,12 @@ def read_experiments(folder: Path = MEASURED) -> list[Experiment]:
                    (("function", "CreateAsset"), ("state", "LevelDB"), ("peers", "2")) if column in table.columns):
                 run = _read_run(table, row)
                 try:
-                    if can_simulate(run["ordering"]):
-                        make_scenario(Experiment("run", [run], ()), folder)
+                    make_scenario(Experiment("run", [run], ()), folder)
                 except ValueError as error:
                     raise RunsError(f"{path}: row {row.line}: {str(error).partition(': ')[2]}") from None
-                runs.setdefault(REPEAT.sub("", run["run"]), []).append(run)
+                # A run that began at another phase of BFT's batch timer is no repeat.
+                name = REPEAT.sub("", run["run"]) if math.isnan(run["first_block_s"]) else run["run"]
+                runs.setdefault(name, []).append(run)
         arrivals = _read_arrivals(folder / "arrivals.csv")
     except OSError as error:
         raise RunsError(f"{path}: expected a table of runs, got {error.strerror or error}") from None
@@ -159,11 +153,12 @@ def make_network(name: str, ordering: str, orderers: int, work: Mapping[str, Any
                    "chaincode": "asset-transfer-basic", "chaincodeName": "basic", "BatchTimeout": "2s",
                    "BatchSize": {"MaxMessageCount": 10, "AbsoluteMaxBytes": "99MB", "PreferredMaxBytes": "512KB"}},
         "workload": {"workers": 1, "clients": 2, "gateways": ["peer1.org1", "peer1.org2"],
-                     "roundPause": "1s", "rounds": [*before, {"label": ROUND, "operation": "CreateAsset", **work}]},
+                     "roundPause": f"{PAUSE:g}s",
+                     "rounds": [*before, {"label": ROUND, "operation": "CreateAsset", **work}]},
         "results": {"interval": "100ms"},
     }))
     if ordering == "BFT":
-        scenario.set("fabric.OrdererType", "BFT").set("fabric.SmartBFT.RequestBatchMaxInterval", "50ms")
+        scenario.set("fabric.OrdererType", "BFT").set("fabric.SmartBFT.RequestBatchMaxInterval", BFT_INTERVAL)
     return scenario
 
 
@@ -180,6 +175,11 @@ def make_scenario(experiment: Experiment, inputs: Path) -> Scenario:
     for key, column in KEYS.items():
         if value := row.get(column):
             scenario.set(key, value.replace(" ", "") if isinstance(value, str) else int(value))
+    if row["ordering"] == "BFT" and not math.isnan(row["first_block_s"]):
+        # The batch timer has run freely since the warm-up's last decision. This pause gives it the real run's phase.
+        text = row.get("requestbatchmaxinterval") or BFT_INTERVAL
+        interval = (parse_quantity(text.replace(" ", "")) or (math.nan,))[0]
+        scenario.set("workload.roundPause", f"{PAUSE + -(PAUSE + COMMIT_LAG + row['first_block_s']) % interval:.3f}s")
     if not math.isnan(delay := row["relay_delay_ms"]):
         # The relays delayed only the connections between orderers, so each of those is a site.
         sites = [{"name": f"site{number}", "nodes": [f"orderer{number}"]} for number in range(1, orderers + 1)]
