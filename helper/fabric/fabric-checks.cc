@@ -119,10 +119,18 @@ CheckServers(const ScenarioPoint& point, uint64_t servers)
 }
 
 void
-CheckGossip(const ScenarioPoint& point)
+CheckGossip(ScenarioPoint& point)
 {
-    const bool isGossiped =
-        point.GetFlag("fabric.gossip.enabled") && point.GetFlag("fabric.gossip.blockGossipEnabled");
+    const std::string blockGossip = "fabric.gossip.blockGossipEnabled";
+    bool isGossiped = point.GetFlag("fabric.gossip.enabled") && point.GetFlag(blockGossip);
+    // Hyperledger Fabric v3.1.4, core/deliverservice/deliveryclient.go (createBlockDelivererBFT).
+    if (isGossiped && point.GetText("fabric.OrdererType") == "BFT" &&
+        point.GetText("fabric.deliveryclient.policy") == "cluster")
+    {
+        isGossiped = false;
+        point.Warn(blockGossip,
+                   "no effect with BFT, unless fabric.deliveryclient.policy is simple");
+    }
     if (point.GetText("fabric.gossip.orgLeader") == "first" && !isGossiped)
     {
         point.Refuse("fabric.gossip.orgLeader", "every, because blocks are not gossiped");

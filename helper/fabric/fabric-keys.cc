@@ -231,6 +231,16 @@ DescribeFabric()
         Attribute("fabric.gateway.endorsementTimeout", "FabricPeer", "EndorsementTimeout"),
         Attribute("fabric.gateway.broadcastTimeout", "FabricPeer", "BroadcastTimeout")
             .OnlyWith({{"fabric.version", "2.4", true}}),
+        Own("fabric.deliveryclient.policy", Form::CHOICE, "cluster",
+            "How a peer fetches the blocks of a BFT channel. cluster: from one orderer, while the "
+            "others send it headers, so that it notices withheld blocks. simple: from one orderer "
+            "only, as with Raft. Source: core.yaml, peer.deliveryclient.policy.")
+            .WithChoices({"cluster", "simple"})
+            .OnlyWith({{"fabric.OrdererType", "BFT"}}),
+        Attribute("fabric.deliveryclient.blockCensorshipTimeoutKey", "FabricPeer",
+            "BlockCensorshipTimeout")
+            .OnlyWith({{"fabric.OrdererType", "BFT"}})
+            .OnlyWith({{"fabric.deliveryclient.policy", "cluster"}}),
         Attribute("fabric.gossip.enabled", "FabricPeer", "Gossip"),
         Attribute("fabric.gossip.blockGossipEnabled", "FabricPeer", "BlockGossip"),
         Own("fabric.gossip.orgLeader", Form::CHOICE, "every",
@@ -345,6 +355,12 @@ DescribeFabric()
         {"halted", "An orderer stopped ordering a channel, at a point where Fabric panics.", {
             {"channel", "The channel."},
             {"cause", "The reason."}}},
+        {"censorship-suspected",
+            "A peer of a BFT channel left its orderer, because a block had not come within the "
+            "block censorship timeout although another orderer had sent its header.", {
+            {"channel", "The channel."},
+            {"peer", "The suspected orderer."},
+            {"seconds", "Time since the header came."}}},
         {"fork", "Two honest orderers wrote different blocks with the same number.", {
             {"channel", "The channel."},
             {"peer", "The orderer that wrote its block first."}}},

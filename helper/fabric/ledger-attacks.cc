@@ -98,6 +98,7 @@ LedgerAttacks::End(const LedgerFault& fault, const std::string& node)
     {
         m_network.FindOrderer(node)->Deceive(OrdererLie::NONE);
         m_liars.erase(node);
+        ShareKey(node, false);
     }
     else
     {
@@ -131,8 +132,19 @@ LedgerAttacks::Compromise(const std::string& orderer, const std::string& name)
         WatchOrderers();
     }
     m_liars.insert(orderer);
+    ShareKey(orderer, true);
     m_network.FindOrderer(orderer)->Deceive(lie);
     m_events.Add(orderer, "compromise", detail);
+}
+
+void
+LedgerAttacks::ShareKey(const std::string& orderer, bool isStolen)
+{
+    const auto& signer = m_network.GetParticipant(orderer).environment.signer;
+    for (const auto& other : m_network.GetOrderers())
+    {
+        other->SetAccomplice(orderer, isStolen ? signer : nullptr);
+    }
 }
 
 void

@@ -50,6 +50,9 @@ class LedgerAttacks
   private:
     void Forge(const std::string& client, const std::string& forgery);
     void Compromise(const std::string& orderer, const std::string& lie);
+    /// Lets all liars sign with the key of @p orderer, or no longer: one attacker controls them
+    /// all.
+    void ShareKey(const std::string& orderer, bool isStolen);
     /// Revokes the certificates of all clients on @p node.
     void Revoke(const std::string& node);
     /// Has @p administrator update @p channel until the revocation of @p identity is in force

@@ -7,6 +7,7 @@
 #include "ledger-part.h"
 
 #include "ns3/block-export.h"
+#include "ns3/boolean.h"
 #include "ns3/chaincode-costs.h"
 #include "ns3/chaincode-part.h"
 #include "ns3/couch-db-servers.h"
@@ -56,6 +57,9 @@ LedgerPart::LedgerPart(SharedNetwork& network, FabricNetwork::Settings settings)
     scenario.Configure(*m_workload, "workload");
     scenario.Configure(*m_course, "workload");
     scenario.Configure(m_fabric.GetPeerFactory(), "fabric");
+    m_fabric.GetPeerFactory().Set(
+        "WatchForCensorship",
+        BooleanValue(scenario.GetText("fabric.deliveryclient.policy") == "cluster"));
     m_fabric.GetOrdererFactory().Set("Version", StringValue(scenario.GetText("fabric.version")));
     scenario.Configure(m_fabric.GetClientFactory(), "workload");
     scenario.Configure(m_fabric.GetDirectClientFactory(), "workload");

@@ -505,6 +505,17 @@ LedgerRecorder::WatchPeer(Ptr<FabricPeer> peer, const std::string& name)
                          EventFields().Channel(channel).Cause(reason));
         }));
     peer->TraceConnectWithoutContext(
+        "CensorshipSuspected",
+        MakeSink<Text, Text, uint64_t, Time>(
+            [this, name](Text channel, Text endpoint, uint64_t number, Time waited) {
+                const auto orderer = endpoint.substr(0, endpoint.rfind(':'));
+                m_events.Add(name,
+                             "censorship-suspected",
+                             channel + " block " + std::to_string(number) + " has not come from " +
+                                 orderer,
+                             EventFields().Channel(channel).Peer(orderer).Duration(waited));
+            }));
+    peer->TraceConnectWithoutContext(
         "BlockRefused",
         MakeSink<Text, uint64_t, Text>([this, name](Text channel, uint64_t number, Text reason) {
             m_events.Add(name,

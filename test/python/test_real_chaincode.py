@@ -91,6 +91,15 @@ def test_the_contract_keeps_private_data_as_its_twin_does(examples):
 
 
 @needs_node
+def test_the_contract_runs_on_a_bft_channel_with_public_and_private_data(examples):
+    own = "_implicit_org_Org1MSP"
+    calls = [("!Put", "a", "1"), ("Get", "a"), ("!PutPrivate", own, "b"), ("GetPrivate", own, "b")]
+    values = compare_with_twin(examples, calls, OrdererType="BFT", orderers=4)
+
+    assert (values[1], values[3]) == ("1", "secret")
+
+
+@needs_node
 def test_the_contract_queries_couchdb_as_its_twin_does(examples):
     query = json.dumps({"selector": {"Size": 3}})
     values = compare_with_twin(examples, [("!Fill", 0, 30), ("Query", query), ("QueryPage", query, 2, "")],

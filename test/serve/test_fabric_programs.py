@@ -39,12 +39,14 @@ def node(*arguments, **options):
 
 
 @needs_node
-@pytest.mark.parametrize("network, execution", [("{ transport: tcp }", "real"), ("{ transport: tls }", "modelled"),
-                                                ("{ transport: tls, fidelity: message }", "real")])
-def test_sdk_submits_evaluates_and_hears_events(tmp_path, network, execution):
+@pytest.mark.parametrize("network, execution, ordering", [
+    ("{ transport: tcp }", "real", "BatchTimeout: 200ms"), ("{ transport: tls }", "modelled", "BatchTimeout: 200ms"),
+    ("{ transport: tls, fidelity: message }", "real", "BatchTimeout: 200ms"),
+    ("{ transport: tls }", "real", "OrdererType: BFT")])
+def test_sdk_submits_evaluates_and_hears_events(tmp_path, network, execution, ordering):
     (tmp_path / "own.py").write_text(CHAINCODE)
     scenario = (f"network: {network}\ncrypto: {{ execution: {execution} }}\n"
-                "fabric: { chaincode: 'own:Counter', chaincodeName: counter, BatchTimeout: 200ms }\n")
+                f"fabric: {{ chaincode: 'own:Counter', chaincodeName: counter, {ordering} }}\n")
     with Served(tmp_path, scenario, "--fabric", 0) as served:
         seen = json.loads(node(Path(__file__).with_name("gateway.js"), served.files))
         served.stop()

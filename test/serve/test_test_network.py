@@ -55,6 +55,19 @@ def test_older_sdk_enrolls_discovers_submits_and_reads_blocks(tmp_path, network)
         served.check_replay()
 
 
+@needs_node
+def test_older_sdk_finds_and_uses_the_orderers_of_a_bft_channel(tmp_path):
+    (tmp_path / "own.py").write_text(CHAINCODE)
+    ledger = LEDGER.replace("BatchTimeout: 100ms, orderers: 2", "OrdererType: BFT")
+    with Served(tmp_path, f"network: {{ transport: tls }}\n{ledger}", "--fabric", 0) as served:
+        seen = json.loads(node(Path(__file__).with_name("network.js"), served.files).splitlines()[-1])
+        served.stop()
+
+        assert sum(name.startswith("orderer") for name in seen["discovered"]) == 4
+        assert [seen[name] for name in ("result", "withoutDiscovery", "qscc", "delivered")] == ["5", "2", [True] * 4, 1]
+        served.check_replay()
+
+
 def test_authority_refuses_bad_requests_and_goes_on(tmp_path):
     admin = {"Authorization": "Basic " + base64.b64encode(b"admin:adminpw").decode()}
     with Served(tmp_path, "network: { transport: tcp, fidelity: message }\nfabric: {}\n", "--fabric", 0) as served:

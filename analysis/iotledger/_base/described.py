@@ -882,6 +882,16 @@ EVENTS: dict[str, dict[str, Any]] = {
             "count": "Number of blocks.",
         },
     },
+    "censorship-suspected": {
+        "meaning": (
+            "A peer of a BFT channel left its orderer, because a block had not come within the block censorship "
+            "timeout although another orderer had sent its header."),
+        "fields": {
+            "channel": "The channel.",
+            "peer": "The suspected orderer.",
+            "seconds": "Time since the header came.",
+        },
+    },
     "commits-resumed": {
         "meaning": (
             "A block was committed for the first time since the leading orderer crashed. If the leader changed "

@@ -17,7 +17,8 @@ from .._figures.report_page import Section, Table, sentence
 if TYPE_CHECKING:
     from .tables import Tables
 
-OUTCOMES = ("rejected", "refused", "fork", "forked", "complaint", "halted", "failed", "token-stolen", "stream-ended")
+OUTCOMES = ("rejected", "refused", "fork", "forked", "complaint", "censorship-suspected",
+            "halted", "failed", "token-stolen", "stream-ended")
 MOST_LETTERS = 100  # of a detail; events.csv has all
 TITLE = "attacks and their detection by peers and clients, with the first occurrence of each event"
 COLUMNS = ("time [s]", "node", "event", "detail", "count", "nodes")

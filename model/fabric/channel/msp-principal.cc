@@ -92,6 +92,10 @@ MspPrincipal::Matches(const FabricIdentity& candidate) const
 {
     if (kind == Kind::IDENTITY)
     {
+        if (parsed && parsed->Serialize() == identity)
+        {
+            return *parsed == candidate;
+        }
         const auto wanted = FabricIdentity::Parse(identity);
         return wanted && *wanted == candidate;
     }
@@ -190,6 +194,10 @@ MspPrincipal::Decode(const SharedBytes& encoded)
     case Classification::IDENTITY:
         principal.kind = Kind::IDENTITY;
         principal.identity = SharedBytes(message.principal());
+        if (auto parsed = FabricIdentity::Parse(principal.identity))
+        {
+            principal.parsed = std::make_shared<const FabricIdentity>(std::move(*parsed));
+        }
         return principal;
     default:
         return std::nullopt;

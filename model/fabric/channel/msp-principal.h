@@ -9,6 +9,7 @@
 
 #include "ns3/fabric-identity.h"
 
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -40,6 +41,8 @@ struct MspPrincipal
     FabricRole role{FabricRole::CLIENT}; //!< of ROLE
     std::string unit;                    //!< of UNIT
     SharedBytes identity;                //!< of IDENTITY: a SerializedIdentity
+    /// What Decode() has read from #identity, so that Matches() need not parse a certificate.
+    std::shared_ptr<const FabricIdentity> parsed{};
 
     static MspPrincipal Member(const std::string& mspId);
     static MspPrincipal Role(const std::string& mspId, FabricRole role);

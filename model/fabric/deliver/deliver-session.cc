@@ -7,6 +7,7 @@
 #include "deliver-session.h"
 
 #include "external-client.h"
+#include "fabric-common.pb.h"
 #include "fabric-orderer.pb.h"
 
 #include "ns3/fabric-message.h"
@@ -21,6 +22,21 @@ namespace ns3
 {
 namespace iotledger
 {
+
+namespace
+{
+
+/// @return whether @p data, a BlockData, is that of a configuration block.
+bool
+HasOnlyConfig(const SharedBytes& data)
+{
+    // The one envelope, its payload, the header and the channel header, none of them decoded.
+    const auto header = ShareProtoBytes(data, {1, 1, 1, 1});
+    return header && FindProtoNumber(header->ToString(), fabric::ChannelHeader::kTypeFieldNumber) ==
+                         uint64_t{fabric::CONFIG};
+}
+
+} // namespace
 
 bool
 DeliverChain::IsErrored() const
@@ -99,6 +115,29 @@ SharedBytes
 DeliverSession::MakeResponse(const SharedBytes& block)
 {
     return JoinProtoBytes({}, fabric::DeliverResponse::kBlockFieldNumber, block);
+}
+
+SharedBytes
+DeliverSession::SelectContent(const SharedBytes& block) const
+{
+    const auto fields = m_seek.isForHeaders ? ReadProtobuf(block) : std::nullopt;
+    if (!fields)
+    {
+        return block;
+    }
+    ProtobufWriter header;
+    for (const auto& field : *fields)
+    {
+        if (field.number != fabric::Block::kDataFieldNumber)
+        {
+            header.Bytes(field.number, field.bytes);
+        }
+        else if (HasOnlyConfig(field.bytes))
+        {
+            return block;
+        }
+    }
+    return header.Take();
 }
 
 void

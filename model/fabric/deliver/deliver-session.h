@@ -96,6 +96,10 @@ class DeliverSession : public std::enable_shared_from_this<DeliverSession>
 
     static SharedBytes MakeResponse(const SharedBytes& block); //!< @return a DeliverResponse
 
+    /// @return @p block, without its data if the request asks for headers and it is no
+    /// configuration block (Hyperledger Fabric v3.1.4, common/deliver/deliver.go).
+    SharedBytes SelectContent(const SharedBytes& block) const;
+
   private:
     void Begin(const SharedBytes& request);
     /// Reads and judges a request. @return a common.Status, SUCCESS if the request is to be served.

@@ -76,6 +76,7 @@ SeekRequest::Read(const SharedBytes& seekInfo, uint64_t height)
     }
     request.failsIfNotReady = seek->behavior() == fabric::SeekInfo::FAIL_IF_NOT_READY;
     request.isBestEffort = seek->error_response() == fabric::SeekInfo::BEST_EFFORT;
+    request.isForHeaders = seek->content_type() == fabric::SeekInfo::HEADER_WITH_SIG;
     return request;
 }
 
@@ -83,9 +84,12 @@ Costed<SharedBytes>
 SeekRequest::MakeEnvelope(const std::string& channel,
                           std::optional<uint64_t> start,
                           const FabricSigner& signer,
-                          Time clock)
+                          Time clock,
+                          bool isForHeaders)
 {
     fabric::SeekInfo seek;
+    seek.set_content_type(isForHeaders ? fabric::SeekInfo::HEADER_WITH_SIG
+                                       : fabric::SeekInfo::BLOCK);
     if (start == NEWEST)
     {
         seek.mutable_start()->mutable_newest();

@@ -36,6 +36,7 @@ struct SeekRequest
     bool failsIfNotReady{false}; //!< rather than wait for a block
     bool isBestEffort{false};    //!< blocks are wanted even if the channel has no leader
     bool isFound{true};          //!< false: the first block lies beyond the next one to be written
+    bool isForHeaders{false};    //!< HEADER_WITH_SIG: only configuration blocks need their data
 
     /// @param seekInfo an encoded SeekInfo @param height of the channel
     /// @return none if the request is malformed or contradicts itself
@@ -49,7 +50,8 @@ struct SeekRequest
     static Costed<SharedBytes> MakeEnvelope(const std::string& channel,
                                             std::optional<uint64_t> start,
                                             const FabricSigner& signer,
-                                            Time clock);
+                                            Time clock,
+                                            bool isForHeaders = false);
 
     /// @return the Envelope that asks for one block. @param number of the block; none: the newest
     static Costed<SharedBytes> MakeEnvelopeForOne(const std::string& channel,

@@ -87,10 +87,27 @@ class OrdererDelivery : public DeliverSession
 
     Costed<SharedBytes> Read(uint64_t number) override
     {
+        const auto stored = m_channel->GetBlock(number);
         const auto block =
-            Falsify(GetLie(), m_channel->GetBlock(number), *m_context.environment.signer);
-        return {MakeResponse(block.value),
-                m_context.costs->deliver.Of(block.value.GetSize()) + block.cost};
+            GetLie() == OrdererLie::SIGN && m_channel->GetLedger().GetConfig().IsBft()
+                ? ForgeBftBlock(stored, GetStolenKeys())
+                : Falsify(GetLie(), stored, *m_context.environment.signer);
+        const auto content = SelectContent(block.value);
+        return {MakeResponse(content), m_context.costs->deliver.Of(content.GetSize()) + block.cost};
+    }
+
+    /// @return the keys of this orderer and its accomplices, by their ids in the channel.
+    std::map<uint32_t, const FabricSigner*> GetStolenKeys() const
+    {
+        const auto& consenters = m_channel->GetLedger().GetConfig().bft;
+        const auto& own = m_context.environment;
+        std::map<uint32_t, const FabricSigner*> keys{
+            {consenters.FindId(own.name), own.signer.get()}};
+        for (const auto& [name, signer] : m_context.accomplices)
+        {
+            keys.emplace(consenters.FindId(name), signer.get());
+        }
+        return keys;
     }
 
     void Run(Time cost, std::function<void()> task) override
@@ -305,6 +322,19 @@ FabricOrderer::Deceive(OrdererLie lie)
     }
 }
 
+void
+FabricOrderer::SetAccomplice(const std::string& name, std::shared_ptr<const FabricSigner> signer)
+{
+    if (signer)
+    {
+        m_context->accomplices[name] = std::move(signer);
+    }
+    else
+    {
+        m_context->accomplices.erase(name);
+    }
+}
+
 uint64_t
 FabricOrderer::GetHeight(const std::string& channel) const
 {
@@ -383,6 +413,7 @@ FabricOrderer::DoDispose()
     Halt();
     m_files.clear();
     m_context->environment = FabricEnvironment();
+    m_context->accomplices.clear();
     Application::DoDispose();
 }
 

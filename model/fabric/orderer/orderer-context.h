@@ -18,6 +18,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <string>
 
 namespace ns3
@@ -36,6 +37,8 @@ struct OrdererContext
     int64_t epoch{DEFAULT_EPOCH};     //!< simulated time zero [s] since 1970-01-01 UTC
     OrdererLie lie{OrdererLie::NONE}; //!< that it tells at present
     std::map<std::string, ConsenterSupport::Maker> consensuses{}; //!< the user's, by orderer type
+    /// The keys of other compromised orderers, by their names.
+    std::map<std::string, std::shared_ptr<const FabricSigner>> accomplices{};
 
     /// @return now, since 1970-01-01 UTC.
     Time GetClock() const

@@ -70,5 +70,39 @@ Falsify(OrdererLie lie, const SharedBytes& bytes, const FabricSigner& signer)
     return {made.GetBytes(), cost};
 }
 
+Costed<SharedBytes>
+ForgeBftBlock(const SharedBytes& bytes, const std::map<uint32_t, const FabricSigner*>& keys)
+{
+    auto block = DecodeMessage<fabric::Block>(bytes);
+    fabric::Metadata metadata;
+    if (!block || block->metadata().metadata_size() <= fabric::SIGNATURES ||
+        !DecodeMessage(metadata, block->metadata().metadata(fabric::SIGNATURES)))
+    {
+        return {bytes, Time()};
+    }
+    AlterTransaction(*block->mutable_data());
+    auto& header = *block->mutable_header();
+    header.set_data_hash(HashBlockData(block->data()).ToString());
+    const auto encoded =
+        EncodeBlockHeader(header.number(), header.previous_hash(), header.data_hash());
+    metadata.clear_signatures();
+    Time cost;
+    for (const auto& [id, signer] : keys)
+    {
+        fabric::IdentifierHeader identifier;
+        identifier.set_identifier(id);
+        identifier.set_nonce(
+            SharedBytes(signer->GetCrypto()->GetRandomBytes().Take(24)).ToString());
+        auto& signature = *metadata.add_signatures();
+        signature.set_identifier_header(identifier.SerializeAsString());
+        const auto made =
+            signer->Sign(SharedBytes(metadata.value() + signature.identifier_header() + encoded));
+        signature.set_signature(made.value.ToString());
+        cost += made.cost;
+    }
+    block->mutable_metadata()->set_metadata(fabric::SIGNATURES, metadata.SerializeAsString());
+    return {EncodeMessage(*block), cost};
+}
+
 } // namespace iotledger
 } // namespace ns3

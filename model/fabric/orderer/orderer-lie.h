@@ -10,6 +10,9 @@
 #include "ns3/crypto.h"
 #include "ns3/shared-bytes.h"
 
+#include <cstdint>
+#include <map>
+
 namespace ns3
 {
 namespace iotledger
@@ -45,6 +48,11 @@ enum class OrdererLie
 
 /// @return what @p lie makes of @p block as it is delivered. @param signer the orderer's own
 Costed<SharedBytes> Falsify(OrdererLie lie, const SharedBytes& block, const FabricSigner& signer);
+
+/// @return what the lie SIGN makes of @p block on a BFT channel. Peers accept it only if @p keys,
+/// by consenter id, are those of a quorum.
+Costed<SharedBytes> ForgeBftBlock(const SharedBytes& block,
+                                  const std::map<uint32_t, const FabricSigner*>& keys);
 
 } // namespace iotledger
 } // namespace ns3

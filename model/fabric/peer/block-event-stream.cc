@@ -163,7 +163,7 @@ BlockEventStream::Read(uint64_t number)
     }
     if (m_content == Content::BLOCKS)
     {
-        return {MakeResponse(block), cost};
+        return {MakeResponse(SelectContent(block)), cost};
     }
     auto& [last, bytes] = m_channel->filtered;
     if (bytes.IsEmpty() || last != number)

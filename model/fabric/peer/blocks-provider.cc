@@ -7,17 +7,11 @@
 #include "blocks-provider.h"
 
 #include "block-intake.h"
-#include "fabric-orderer.pb.h"
 #include "peer-channel.h"
 #include "peer-runtime.h"
 
-#include "ns3/fabric-message.h"
-#include "ns3/protobuf-coding.h"
-#include "ns3/seek-request.h"
-
 #include <algorithm>
 #include <cmath>
-#include <utility>
 
 namespace ns3
 {
@@ -27,8 +21,7 @@ namespace iotledger
 namespace
 {
 
-const Time CONNECT_TIMEOUT = Seconds(3); // peer.deliveryclient.connTimeout
-constexpr double MAX_DELAY = 3'600'000;  // [ms] peer.deliveryclient.reConnectBackoffThreshold
+constexpr double MAX_DELAY = 3'600'000; // [ms] peer.deliveryclient.reConnectBackoffThreshold
 
 } // namespace
 
@@ -39,104 +32,138 @@ BlocksProvider::BlocksProvider(const PeerRuntime& runtime,
     : m_runtime(runtime),
       m_channel(channel),
       m_intake(intake),
-      m_orderers(orderers)
+      m_orderers(orderers),
+      m_stream(
+          runtime,
+          [this](const SharedBytes& block) { HandleBlock(block); },
+          [this] { Fail(); }),
+      m_monitor(runtime, channel, m_received, [this](uint64_t block, Time waited) {
+          HandleCensorship(block, waited);
+      })
 {
-}
-
-BlocksProvider::~BlocksProvider()
-{
-    if (m_client)
-    {
-        m_client->Close();
-    }
 }
 
 void
 BlocksProvider::Start()
 {
-    if (!m_orderers.empty())
+    if (m_orderers.empty())
+    {
+        return;
+    }
+    if (IsBft())
+    {
+        m_received = {m_channel.GetHeight(), m_channel.kept.ledger.GetLastHash()};
+        ConnectBft();
+    }
+    else
     {
         Connect();
     }
 }
 
-const std::string&
-BlocksProvider::GetOrderer() const
+bool
+BlocksProvider::IsBft() const
 {
-    return m_orderer;
+    return m_channel.GetConfig().IsBft() && m_runtime.settings.watchesForCensorship;
 }
 
 void
 BlocksProvider::Connect()
 {
     const auto selected = m_channel.SelectOrderers(m_orderers);
-    const auto& orderer =
-        m_orderers[selected[m_runtime.Draw(static_cast<uint32_t>(selected.size()))]];
-    m_orderer = orderer.name;
-    m_client = m_runtime.Connect(orderer);
-    m_client->SetAttribute("ConnectTimeout", TimeValue(CONNECT_TIMEOUT));
-    m_stream = m_client->Open("/orderer.AtomicBroadcast/Deliver");
-    m_stream->SetMessageCallback(
-        m_runtime.Guard([this](const SharedBytes& message) { HandleMessage(message); }));
-    m_stream->SetEndedCallback(m_runtime.Guard([this](const GrpcStatus&) { Fail(); }));
-    Seek();
+    m_orderer = selected[m_runtime.Draw(static_cast<uint32_t>(selected.size()))];
+    m_stream.Open(m_orderers[m_orderer],
+                  m_channel.GetName(),
+                  m_channel.GetHeight(),
+                  OrdererStream::Content::BLOCKS);
 }
 
 void
-BlocksProvider::Seek()
+BlocksProvider::ConnectBft()
 {
-    const auto request = SeekRequest::MakeEnvelope(m_channel.GetName(),
-                                                   m_channel.kept.ledger.GetHeight(),
-                                                   *m_runtime.environment.signer,
-                                                   m_runtime.GetClock());
-    m_runtime.Run(request.cost,
-                  [stream = m_stream, bytes = request.value] { stream->Send(bytes); });
-}
-
-void
-BlocksProvider::HandleMessage(const SharedBytes& message)
-{
-    const auto block = ShareProtoBytes(message, {fabric::DeliverResponse::kBlockFieldNumber});
-    if (!block || block->IsEmpty())
+    const auto selected = m_channel.SelectOrderers(m_orderers);
+    if (!std::is_permutation(selected.begin(), selected.end(), m_turns.begin(), m_turns.end()))
     {
-        Fail(); // It is a status: the orderer refuses to deliver.
+        m_turns = selected;
+        m_runtime.Shuffle(m_turns);
+    }
+    m_orderer = m_turns.front();
+    std::rotate(m_turns.begin(), m_turns.begin() + 1, m_turns.end());
+    m_streamed = m_received;
+    m_stream.Open(m_orderers[m_orderer],
+                  m_channel.GetName(),
+                  m_received.next,
+                  OrdererStream::Content::BLOCKS);
+    std::vector<const FabricEndpoint*> witnesses;
+    for (const auto other : m_turns)
+    {
+        if (other != m_orderer)
+        {
+            witnesses.push_back(&m_orderers[other]);
+        }
+    }
+    m_monitor.Start(witnesses);
+}
+
+void
+BlocksProvider::HandleBlock(const SharedBytes& block)
+{
+    if (const auto error = IsBft() ? m_streamed.Advance(block) : ""; !error.empty())
+    {
+        m_runtime.traces.blockRefused(m_channel.GetName(), m_streamed.next, error);
+        Fail();
         return;
     }
-    m_stream->SetReading(false);
-    m_intake.AddFromOrderer(*block, [this, stream = m_stream](bool isValid) {
-        if (isValid)
-        {
-            m_failures = 0;
-        }
-        if (stream != m_stream)
-        {
-            return; // it has been given up since
-        }
-        if (isValid && IsOrdererListed())
-        {
-            stream->SetReading(true);
-        }
-        else
-        {
-            Fail();
-        }
-    });
+    m_intake.AddFromOrderer(block,
+                            [this, call = m_stream.GetCall(), tip = m_streamed](bool isValid) {
+                                if (isValid)
+                                {
+                                    m_failures = 0;
+                                    m_received = tip.next > m_received.next ? tip : m_received;
+                                }
+                                if (call != m_stream.GetCall())
+                                {
+                                    return; // it has been given up since
+                                }
+                                if (isValid && IsOrdererListed())
+                                {
+                                    m_stream.Resume();
+                                }
+                                else
+                                {
+                                    Fail();
+                                }
+                            });
+}
+
+void
+BlocksProvider::HandleCensorship(uint64_t block, Time waited)
+{
+    m_runtime.traces.censorshipSuspected(m_channel.GetName(),
+                                         m_orderers[m_orderer].name,
+                                         block,
+                                         waited);
+    Fail();
 }
 
 bool
 BlocksProvider::IsOrdererListed() const
 {
     const auto selected = m_channel.SelectOrderers(m_orderers);
-    return std::any_of(selected.begin(), selected.end(), [this](uint32_t orderer) {
-        return m_orderers[orderer].name == m_orderer;
-    });
+    return std::find(selected.begin(), selected.end(), m_orderer) != selected.end();
 }
 
 void
 BlocksProvider::Fail()
 {
-    m_stream = nullptr;
-    m_client->Close();
+    m_stream.Close();
+    if (IsBft())
+    {
+        m_monitor.Stop();
+        const auto rounds = ++m_failures / static_cast<uint32_t>(m_turns.size());
+        m_runtime.After(GetBftDeliveryBackoff(rounds), [this] { ConnectBft(); });
+        return;
+    }
     const auto delay = static_cast<int64_t>(std::min(100 * std::pow(1.2, m_failures++), MAX_DELAY));
     m_runtime.After(MilliSeconds(delay), [this] { Connect(); });
 }

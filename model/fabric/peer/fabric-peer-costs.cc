@@ -85,6 +85,11 @@ FabricPeerCosts::GetTypeId()
             "GatewaySubmit",
             "Taking and answering a Submit call, with its broadcast to an orderer",
             MicroSeconds(250));
+        AddCostAttribute<&Costs::gatewayBroadcast>(
+            id,
+            "GatewayBroadcast",
+            "With BFT, the broadcast of a Submit call to each further orderer",
+            MicroSeconds(120));
         AddCostAttribute<&Costs::gatewayCommitStatus>(
             id,
             "GatewayCommitStatus",

@@ -67,6 +67,10 @@ struct FabricPeerCosts : public Object
 
     /// Storing, looking up, requesting or serving one collection's write set of one transaction.
     Time privateWriteSet;
+
+    /// With BFT, each broadcast of a Submit call after the first. Fabric v3.1.4 with four orderers
+    /// and blocks of 100 took 0.2 ms more of each of two peers for a transaction than with Raft.
+    Time gatewayBroadcast;
 };
 
 } // namespace iotledger

@@ -261,6 +261,25 @@ FabricPeer::GetTypeId()
                           TimeValue(Seconds(3600)),
                           MakeTimeAccessor(&FabricPeer::deprioritizedInterval),
                           MakeTimeChecker(shortest))
+            .AddAttribute("BlockCensorshipTimeout",
+                          "With BFT, how long a peer waits for a block whose header another "
+                          "orderer has sent. It then suspects its orderer of censorship and takes "
+                          "the next one. Source: core.yaml, "
+                          "peer.deliveryclient.blockCensorshipTimeoutKey.",
+                          TimeValue(Seconds(30)),
+                          MakeTimeAccessor(&FabricPeer::blockCensorshipTimeout),
+                          MakeTimeChecker(shortest * 100))
+            .AddAttribute("WatchForCensorship",
+                          "With BFT, whether a peer receives headers from the orderers that do not "
+                          "send it blocks. Source: core.yaml, peer.deliveryclient.policy (true: "
+                          "cluster; false: simple).",
+                          BooleanValue(true),
+                          MakeBooleanAccessor(&FabricPeer::watchesForCensorship),
+                          MakeBooleanChecker())
+            .AddTraceSource("CensorshipSuspected",
+                            "The peer leaves a BFT orderer that has not sent a block in time.",
+                            MakeTraceSourceAccessor(&FabricPeer::censorshipSuspected),
+                            "ns3::iotledger::FabricPeerTraces::CensorshipSuspectedCallback")
             .AddTraceSource("BlockReceived",
                             "A new block has been verified and waits for validation.",
                             MakeTraceSourceAccessor(&FabricPeer::blockReceived),

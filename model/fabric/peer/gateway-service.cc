@@ -263,7 +263,8 @@ GatewayService::HandleSubmit(const SharedBytes& bytes, const Call& call)
     const auto envelope = EncodeMessage(request.prepared_transaction());
     if (channel->GetConfig().IsBft())
     {
-        m_runtime.Run(m_runtime.costs.gatewaySubmit,
+        const auto further = std::max<int64_t>(static_cast<int64_t>(orderers.size()) - 1, 0);
+        m_runtime.Run(m_runtime.costs.gatewaySubmit + m_runtime.costs.gatewayBroadcast * further,
                       [this, envelope, orderers, call] { SubmitToAll(envelope, orderers, call); });
         return;
     }

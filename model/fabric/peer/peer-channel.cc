@@ -234,6 +234,12 @@ PeerChannel::VerifyBlock(const fabric::Block& block, Time& cost)
     {
         return "the hash of the data does not match the header";
     }
+    return VerifySignatures(block, cost);
+}
+
+std::string
+PeerChannel::VerifySignatures(const fabric::Block& block, Time& cost)
+{
     fabric::Metadata metadata;
     if (block.metadata().metadata_size() <= fabric::SIGNATURES ||
         !DecodeMessage(metadata, block.metadata().metadata(fabric::SIGNATURES)))

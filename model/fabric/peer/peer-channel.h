@@ -104,6 +104,9 @@ class PeerChannel : public DeliverChain
     /// @return an error, or empty; the time it took is added to @p cost
     std::string VerifyBlock(const fabric::Block& block, Time& cost);
 
+    /// As VerifyBlock, but checks only the signatures, so that @p block needs no data.
+    std::string VerifySignatures(const fabric::Block& block, Time& cost);
+
     /// Judges a configuration by proposing its last update again (core/peer/channel.go, Apply).
     /// @return an error if it does not lead to this configuration
     ConfigOutcome JudgeConfig(const SharedBytes& configEnvelope);

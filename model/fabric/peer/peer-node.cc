@@ -100,7 +100,7 @@ PeerNode::AddInflow(const std::string& name, PeerChannel& channel)
         [this, name, committer = inflow.committer.get()](uint64_t number,
                                                          const SharedBytes& block,
                                                          const std::string& source) {
-            if (m_gossip)
+            if (m_gossip && !m_inflows.at(name).provider->IsBft())
             {
                 m_gossip->Propagate(name, number, block, source);
             }
