@@ -11,7 +11,7 @@ sanitize_packages=(clang libclang-rt-dev)
 # Keeping little of each allocation's history doubles the speed. To see all of it: ASAN_OPTIONS=''
 export ASAN_OPTIONS=${ASAN_OPTIONS-malloc_context_size=2:quarantine_size_mb=32}
 # The last two alter messages of whole runs.
-fuzzers=(mqtt-codec mqtt-broker mqtt-client scenario file message grpc raft key-verification ledger)
+fuzzers=(mqtt-codec mqtt-broker mqtt-client scenario file message grpc raft bft key-verification ledger)
 
 # Tests that run only without sanitizers: they take long, by repeating what shorter ones do or by sending many packets.
 # shellcheck disable=SC2034 # run_part reads it
