@@ -2,7 +2,7 @@
 # send 10 transactions per second. --all shows what each lie achieved. doc/bft.rst explains the results.
 name: bft-faults
 question: What does each ordering service lose when a site is cut off, or when its leader lies?
-answer: [ordering.lost, ordering.pause, ordering.misreported, ordering.forked, loss]
+answer: [ordering.lost, ordering.pause, ordering.forked, ordering.misreported, loss]
 
 network:
   fidelity: message

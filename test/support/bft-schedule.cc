@@ -175,7 +175,13 @@ BftSchedule::Post(Member& from, uint64_t to, std::function<void(Member& receiver
 {
     auto& link = m_links[{from.id, to}];
     auto& receiver = *m_members[to - 1];
-    link.lastArrival = std::max(link.lastArrival, m_now + link.delay);
+    // Nodes that help a lagging one answer each other's help, which only the link's rate limits.
+    const Time gap = MilliSeconds(1);
+    if (link.lastArrival > m_now + link.delay + gap * 100)
+    {
+        return; // the send buffer is full
+    }
+    link.lastArrival = std::max(link.lastArrival + gap, m_now + link.delay);
     m_events.emplace(link.lastArrival, [&, arrive, starts = from.starts + receiver.starts] {
         if (!link.isCut && from.node && starts == from.starts + receiver.starts)
         {

@@ -18,11 +18,12 @@ def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     bench = commands.add_parser("bench", help="benchmark the simulator's run time and memory use")
     bench.add_argument("what", nargs="?", default="all",
-                       choices=("answer", "verification", "ledger", "scale", "python", "chaincode", "peers",
-                                "all"),
+                       choices=("answer", "verification", "ledger", "scale", "python", "chaincode", "bft",
+                                "peers", "all"),
                        help="answer: the overhead of the command run; verification: a key verification round, "
                        "compared with plain ns-3; ledger: the cost per transaction; scale: large simulations; "
                        "python: devices in Python, compared with C++; chaincode: a call of a real chaincode; "
+                       "bft: BFT ordering, compared with Raft; "
                        "peers: a comparison with SimGrid, which it installs; "
                        "all (the default): everything except peers")
     bench.add_argument("--repetitions", metavar="N", type=to_count, default=3,
@@ -34,14 +35,16 @@ def add_parser(commands: Commands) -> None:
 
 def execute(options: argparse.Namespace) -> int:
     """Executes the command. @return the exit code"""
-    from .._bench import bench, bench_answer, bench_chaincode, bench_ledger, bench_peers, bench_python, bench_scale
+    from .._bench import (bench, bench_answer, bench_bft, bench_chaincode, bench_ledger, bench_peers, bench_python,
+                          bench_scale)
     from .._bench.bench_goals import BenchError
 
     if not places.DRIVER.is_file():
         raise BadInput(f"bench: {NOT_INSTALLED}")
     try:
         for name, part in (("answer", bench_answer), ("verification", bench), ("ledger", bench_ledger),
-                           ("scale", bench_scale), ("python", bench_python), ("chaincode", bench_chaincode)):
+                           ("scale", bench_scale), ("python", bench_python), ("chaincode", bench_chaincode),
+                           ("bft", bench_bft)):
             if options.what in (name, "all"):
                 part.run(options.out, options.repetitions)
         if options.what == "peers":

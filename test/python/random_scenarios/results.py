@@ -18,7 +18,7 @@ from iotledger._base.points import parse_quantity
 from iotledger._subjects.requests import REQUEST_STEPS
 from iotledger._subjects.streams import STEPS as STREAM_STEPS
 
-from . import balance, descriptions
+from . import balance, consensus, descriptions
 
 Row = dict[str, str]
 OUTCOMES = {"ok", "mismatch", "timeout", "undeliverable"}
@@ -65,6 +65,7 @@ def find_faults(folder: Path, scenario: il.Scenario, end: float, seen: dict[str,
         yield from _check_conflicts(_read(folder, "conflicts"), transactions)
         yield from _check_disagreements(_read(folder, "disagreements"))
         yield from _check_blocks(blocks, transactions, scenario)
+        yield from consensus.find_faults(scenario, _read(folder, "events"), transactions)
         if (folder / "caliper.csv").is_file():
             yield from _check_report(_read(folder, "caliper"), transactions)
     if scenario.has("traffic"):

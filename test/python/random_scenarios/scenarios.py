@@ -6,6 +6,7 @@
 import random
 
 from . import answers
+from .consensus import ConsensusDraw
 from .devices import DeviceDraw
 from .draw import Draw
 from .ledger import LedgerDraw
@@ -17,6 +18,8 @@ from .verification import VerificationDraw
 def draw(number: int) -> Draw:
     """The scenario of a number: the same for the same number and schema."""
     source = random.Random(number)
+    if number % 12 == 11:
+        return ConsensusDraw(source)
     kinds = (LedgerDraw, VerificationDraw, PlatformDraw, TrafficDraw, DeviceDraw)
     made = source.choices(kinds, (3, 5, 2, 2, 2))[0](source)
     answers.ask(made)
