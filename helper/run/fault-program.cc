@@ -65,7 +65,7 @@ DescribeFaultSchedule()
         Own(FAULT_PROGRAM,
             Form::TEXT,
             "",
-            "Plug-in that injects crashes and link failures, in addition to those in faults. The "
+            "Plug-in that injects faults of nodes and links, in addition to those in faults. The "
             "plug-in starts when a fault with at: 0s would. Short form: `faultSchedule: "
             "plant:storm`.")
             .OrOwn(OWN_FAULT_SCHEDULES.kind),

@@ -27,7 +27,8 @@ if TYPE_CHECKING:
 BROKER = r"broker\d*"
 FIRST_BROKER = "broker"  # the bridges of the others are its clients, and it is nobody's
 # What each adds to those under way.
-FAULTS = {"crash": 1, "link-down": 1, "partition": 1, "restart": -1, "link-down-ended": -1, "partition-ended": -1}
+FAULTS = {"crash": 1, "link-down": 1, "partition": 1, "freeze": 1,
+          "restart": -1, "link-down-ended": -1, "partition-ended": -1, "freeze-ended": -1}
 LOST, RESTORED = "connection-lost", "connection-restored"
 OVERFLOW = "backlog-overflow"
 LONGEST_BACKOFF = 120.0  # [s] of TCP: a link that has been up for longer ends no more connections

@@ -20,6 +20,7 @@ WRITTEN = {
     "name": "plant", "include": "base.yaml", "question": "How late do the readings arrive?",
     "require": "p95 latency < 1s and loss < 0.1%", "sweep": "{ network.link.delay: [5ms, 50ms], repetitions: 3 }",
     "faults[].type": "crash", "faults[].node": "broker", "faults[].at": "30s", "faults[].until": "60s",
+    "faults[].from": "[publisher1]", "faults[].delay": "500ms", "faults[].maxRate": "1Mbps",
     "faults[].topic": "T1", "faults[].devices": "30%", "faults[].victims": "[1, 2]",
     "sites": "[{ name: Berlin, nodes: ['*'] }]", "sites[].name": "Berlin", "delays": "[[0ms, 10ms], [10ms, 0ms]]",
     "links": "[{ nodes: [device*], profile: wifi }]", "links[].nodes": "[device*]", "sites[].nodes": "[device*]",

@@ -147,12 +147,19 @@ class Draw:
         return {"hosts": hosts, "network.links": links, "network.topology": sites, "faults": lambda: self.outages(nodes)}
 
     def outages(self, nodes: list[str]) -> list[dict[str, Any]]:
-        """Crashes, restarts, links that go down and partitions, of these nodes."""
+        """Crashes, restarts, freezes, links that go down or degrade, and partitions, of these nodes."""
         faults = []
         for _ in range(self.source.randint(1, 3)):
-            kind = self.source.choice(("crash", "restart", "link-down", "partition"))
+            kind = self.source.choice(("crash", "restart", "freeze", "link-down", "degrade", "partition"))
             at = self.source.choice((0, 0.1, 1, 3, 10))
             faults.append({"type": kind, "at": f"{at}s", "node": self.victims(nodes)})
             if kind != "restart" and self.chance(0.7):
                 faults[-1]["until"] = f"{at + self.source.choice((0.5, 5, 30))}s"
+            if kind == "partition":
+                faults[-1]["oneWay"] = self.chance(0.3)
+                if self.chance(0.4):
+                    faults[-1]["from"] = self.victims(nodes)
+            if kind == "degrade":
+                choices = {"delay": ("1ms", "500ms", "3s"), "loss": (0.01, 0.2, 1), "maxRate": ("100kbps", "10Mbps")}
+                faults[-1].update({field: self.source.choice(choices[field]) for field in self.some(list(choices))})
         return faults
