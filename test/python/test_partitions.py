@@ -73,7 +73,8 @@ def test_a_broker_that_hears_nothing_waits_for_one_and_a_half_keep_alives(fideli
     lost = losses_of_connection(run(fidelity, cut("publisher1", oneWay=True)))
 
     assert 10 + 10 <= lost["publisher1"] <= 10 + 2 * 10  # a PINGREQ within one keep-alive, and one more for the answer
-    assert lost["broker"] >= 10 - 1 + 1.5 * 10  # MQTT 5.0, 3.1.2.10; the last packet came within 1 s of the cut
+    # MQTT 5.0, 3.1.2.10. The last packet came within 1 s of the cut, and mosquitto looks every 6 s.
+    assert 10 - 1 + 1.5 * 10 <= lost["broker"] <= 10 + 1.5 * 10 + 6
 
 
 @both
@@ -110,3 +111,30 @@ def test_a_stepped_run_cuts_off_a_site():
         result = simulation.finish()
 
     assert story(result) == story(run("message", cut("field")))
+
+
+def test_a_schedule_cuts_one_direction_between_two_groups():
+    async def schedule(world):
+        await world.sleep(10)
+        world.partition("broker", 30, others=["field"], one_way=True)
+
+    result = il.run(il.Scenario.parse(PLANT).set("network.fidelity", "message").set("faultSchedule", schedule))
+
+    assert story(result) == story(run("message", cut("broker", oneWay=True, **{"from": "field"})))
+
+
+@both
+def test_a_leader_without_a_majority_steps_down(fidelity):
+    result = il.run(il.Scenario.parse("""
+    fabric: { orderers: 3, BatchTimeout: 500ms }
+    workload:
+      rounds: [{ label: a, operation: CreateAsset, txDuration: 30, rateControl: { type: fixed-rate, opts: { tps: 3 } } }]
+    """).set("network.fidelity", fidelity).set("faults", [cut("leader", 3, 1000, **{"from": "orderer*"})]))
+    began = result.events.loc[result.events["event"] == "partition", "time_s"].item()
+    rows = result.transactions
+    lost = rows.loc[rows["code"] == "DEADLINE_EXCEEDED", "submit_s"] - began
+
+    # Peers still reach it. It accepts transactions until CheckQuorum fails, within two election timeouts of 5 s.
+    assert len(lost) and lost.max() < 2 * 5
+    # From then on it refuses them, and the majority orders the others.
+    assert set(rows.loc[rows["submit_s"] > began + 20, "code"]) == {"ABORTED", "VALID"}
