@@ -141,11 +141,11 @@ def test_example_sensor_gets_its_readings_through_the_outage(tmp_path):
 
 @pytest.mark.parametrize("fault", ["type: freeze", "type: partition", "type: degrade, loss: 1"])
 def test_a_real_client_is_answered_only_after_the_fault(tmp_path, fault):
-    with Served(tmp_path, f"faults: [{{ {fault}, node: broker, at: 0s, until: 2s }}]\n", "--mqtt", 0) as served:
+    with Served(tmp_path, f"faults: [{{ {fault}, node: broker, at: 1us, until: 2s }}]\n", "--mqtt", 0) as served:
         Client(served.port, "patient")
         served.stop()
 
-        assert [float(row["time_s"]) for row in served.table("events")[:2]] == [0, 2]  # the CONNACK came after the end
+        assert [float(row["time_s"]) for row in served.table("events")[:2]] == [1e-6, 2]  # the CONNACK came after the end
         served.check_replay()
 
 
