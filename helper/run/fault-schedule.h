@@ -112,7 +112,7 @@ class FaultSchedule
     std::map<std::string, NodeFault> m_down; //!< crashed nodes, with the fault that crashed them
     std::vector<std::function<void()>> m_started; //!< one for each call of Open
     bool m_isHeld{false};
-    Time m_start; //!< from which the faults' times count
+    Time m_start;                              //!< from which the faults' times count
     std::map<std::string, NodeFault> m_frozen; //!< by node, the freeze that ends last
 };
 

@@ -109,7 +109,8 @@ def test_a_slow_leader_adds_a_round_trip_to_ordering():
     text = """
     fabric: { orderers: 3, BatchSize: { MaxMessageCount: 1 } }
     workload:
-      rounds: [{ label: a, operation: CreateAsset, txDuration: 20, rateControl: { type: fixed-rate, opts: { tps: 1 } } }]
+      rounds:
+        - { label: a, operation: CreateAsset, txDuration: 20, rateControl: { type: fixed-rate, opts: { tps: 1 } } }
     """
 
     def latency(fidelity, *faults):

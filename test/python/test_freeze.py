@@ -192,7 +192,8 @@ def test_a_python_device_sleeps_until_it_is_thawed():
             await node.sleep(4)
             woken.setdefault(node.name, []).append(node.now)
 
-    il.run({"devices": {"duration": "60s", "meter": {"count": 2, "program": meter}}, "faults": [freeze("meter1", 6, 20)]})
+    il.run({"devices": {"duration": "60s", "meter": {"count": 2, "program": meter}},
+            "faults": [freeze("meter1", 6, 20)]})
 
     assert woken["meter1"][1:] == [20, 24] and woken["meter2"][2] == pytest.approx(woken["meter2"][0] + 8)
 

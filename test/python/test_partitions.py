@@ -128,7 +128,8 @@ def test_a_leader_without_a_majority_steps_down(fidelity):
     result = il.run(il.Scenario.parse("""
     fabric: { orderers: 3, BatchTimeout: 500ms }
     workload:
-      rounds: [{ label: a, operation: CreateAsset, txDuration: 30, rateControl: { type: fixed-rate, opts: { tps: 3 } } }]
+      rounds:
+        - { label: a, operation: CreateAsset, txDuration: 30, rateControl: { type: fixed-rate, opts: { tps: 3 } } }
     """).set("network.fidelity", fidelity).set("faults", [cut("leader", 3, 1000, **{"from": "orderer*"})]))
     began = result.events.loc[result.events["event"] == "partition", "time_s"].item()
     rows = result.transactions

@@ -145,7 +145,7 @@ def test_a_real_client_is_answered_only_after_the_fault(tmp_path, fault):
         Client(served.port, "patient")
         served.stop()
 
-        assert [float(row["time_s"]) for row in served.table("events")[:2]] == [1e-6, 2]  # the CONNACK came after the end
+        assert [float(row["time_s"]) for row in served.table("events")[:2]] == [1e-6, 2]  # the CONNACK came later
         served.check_replay()
 
 

@@ -261,9 +261,9 @@ TEST(ScenarioLedger, OrganizationsGatewaysAndFaultsNameWhatIsThere)
               "f.yaml:3: faults[].until: expected an end time (not a duration) later than the "
               "start at 5s, got '5s'");
     EXPECT_EQ(ErrorOf(MINIMAL_LEDGER + "faults: [{ type: tamper-key }]\n"),
-              "f.yaml:3: faults[].type: expected add-consenter, compromise, crash, expire, "
-              "forge-endorsement, link-down, partition, remove-consenter, replay, restart or "
-              "revoke, got 'tamper-key' (it is a fault of keyVerification)");
+              "f.yaml:3: faults[].type: expected add-consenter, compromise, crash, degrade, "
+              "expire, forge-endorsement, freeze, link-down, partition, remove-consenter, replay, "
+              "restart or revoke, got 'tamper-key' (it is a fault of keyVerification)");
 }
 
 TEST(ScenarioLedger, AFaultHappensToEveryNodeOfItsKindThatItsGlobMatches)
