@@ -56,6 +56,7 @@ void
 BftSchedule::Member::Crash()
 {
     node.reset();
+    asked = 0;
     isFrozen = false;
     m_unread.clear();
 }

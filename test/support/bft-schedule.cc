@@ -179,15 +179,19 @@ BftSchedule::Post(Member& from, uint64_t to, std::function<void(Member& receiver
     const Time gap = MilliSeconds(1);
     if (link.lastArrival > m_now + link.delay + gap * 100)
     {
-        return; // the send buffer is full
+        ++link.overflows; // of the send buffer, which ends the stream and empties the buffer
+        link.lastArrival = m_now;
+        return;
     }
     link.lastArrival = std::max(link.lastArrival + gap, m_now + link.delay);
-    m_events.emplace(link.lastArrival, [&, arrive, starts = from.starts + receiver.starts] {
-        if (!link.isCut && from.node && starts == from.starts + receiver.starts)
-        {
-            receiver.Handle([&receiver, arrive] { arrive(receiver); });
-        }
-    });
+    m_events.emplace(link.lastArrival,
+                     [&, arrive, stream = from.starts + receiver.starts + link.overflows] {
+                         if (!link.isCut && from.node &&
+                             stream == from.starts + receiver.starts + link.overflows)
+                         {
+                             receiver.Handle([&receiver, arrive] { arrive(receiver); });
+                         }
+                     });
 }
 
 /// Judges the last decision of @p member.
@@ -226,9 +230,11 @@ BftSchedule::Check(const Member& member)
 bool
 BftSchedule::IsChangingView() const
 {
-    return std::any_of(m_members.begin(), m_members.end(), [](const auto& member) {
-        return member->asked > member->node->GetView();
-    });
+    const std::size_t waiting =
+        std::count_if(m_members.begin(), m_members.end(), [](const auto& member) {
+            return member->asked > member->node->GetView();
+        });
+    return waiting > m_ids.size() - CountBftQuorum(m_ids.size());
 }
 
 std::string

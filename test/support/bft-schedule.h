@@ -57,7 +57,8 @@ class BftSchedule
     /// @return whether every node has decided one of these
     bool Heal(Time patience);
 
-    /// @return whether a node waits for a view that it has asked for. SmartBFT can wait for good.
+    /// @return whether so many nodes wait for a view that the others are no quorum. SmartBFT can
+    /// wait permanently.
     bool IsChangingView() const;
 
     /// @return each node's view, what it has asked for and decided, and its proposal in flight.
@@ -74,6 +75,7 @@ class BftSchedule
         bool isCut{false};
         Time delay{MilliSeconds(1)};
         Time lastArrival;
+        uint64_t overflows{0};
     };
 
     Member& Pick();

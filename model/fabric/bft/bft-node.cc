@@ -392,7 +392,7 @@ BftNode::FinishSync(std::optional<std::pair<uint64_t, uint64_t>> agreed)
         }
         ChangeView(view, next, decisions);
     }
-    if (const auto view = std::exchange(m_abort, std::nullopt))
+    if (const auto view = std::exchange(m_abort, std::nullopt); view && *view >= m_number)
     {
         AbortView(*view);
     }
@@ -401,7 +401,9 @@ BftNode::FinishSync(std::optional<std::pair<uint64_t, uint64_t>> agreed)
 void
 BftNode::Configure(const SmartBftOptions& options)
 {
+    const auto poolSize = m_state.options.requestPoolSize; // the pool outlives the change
     m_state.options = options;
+    m_state.options.requestPoolSize = poolSize;
 }
 
 BftRequestPool&

@@ -36,6 +36,7 @@ namespace iotledger
  * pkg/consensus/consensus.go and internal/bft/controller.go, batcher.go and statecollector.go.
  * Left out: leader rotation, changes of membership, and the restart of all parts after a change of
  * the options. A logged proposal that is ahead of the ledger is ignored, where SmartBFT panics.
+ * During SyncOnStart the node refuses requests and drops votes, where SmartBFT lets them wait.
  */
 class BftNode
 {

@@ -14,6 +14,18 @@ namespace ns3
 namespace iotledger
 {
 
+namespace
+{
+
+bool
+HasStaleProposal(const BftViewData& report)
+{
+    return report.inFlight &&
+           report.inFlight->GetSequence() != report.lastDecision.proposal->GetSequence() + 1;
+}
+
+} // namespace
+
 BftViewChanger::BftViewChanger(BftState& state, BftRequestPool& pool, Hooks hooks)
     : m_state(state),
       m_pool(pool),
@@ -249,6 +261,10 @@ BftViewChanger::HandleViewData(uint64_t sender, const fabric::BftSignedViewData&
         return; // also one that comes early, or from a node that is behind
     }
     m_caughtUp = m_state.GetDecided() > before ? m_state.GetDecided() : m_caughtUp;
+    if (HasStaleProposal(*report))
+    {
+        return;
+    }
     if (std::none_of(m_reports.begin(), m_reports.end(), [sender](const auto& earlier) {
             return earlier.signedData.signer() == sender;
         }))
@@ -322,7 +338,7 @@ BftViewChanger::HandleNewView(const fabric::BftNewView& message)
             m_state.wantsSync = true;
             return;
         }
-        if (sequence >= m_state.GetDecided() && !CatchUp(*report))
+        if ((sequence >= m_state.GetDecided() && !CatchUp(*report)) || HasStaleProposal(*report))
         {
             return;
         }

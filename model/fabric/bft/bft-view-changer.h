@@ -32,6 +32,7 @@ namespace iotledger
  * ViewChangeTimeout leads to a synchronization and a further one, with a longer timeout.
  *
  * Source: hyperledger-labs/SmartBFT at eb005eef, internal/bft/viewchanger.go.
+ * Unlike there, all of its messages wait while the node synchronizes, not only those that deliver.
  */
 class BftViewChanger
 {

@@ -29,9 +29,7 @@ BftViewData::Read(const fabric::BftSignedViewData& signedData)
         {BftProposal::Make(raw.last_decision()), {signatures.begin(), signatures.end()}},
         raw.has_in_flight_proposal() ? BftProposal::Make(raw.in_flight_proposal()) : nullptr,
         raw.in_flight_prepared()};
-    const auto& last = *data.lastDecision.proposal;
-    if (last.metadata.view_id() >= data.nextView ||
-        (data.inFlight && data.inFlight->GetSequence() != last.GetSequence() + 1))
+    if (data.lastDecision.proposal->metadata.view_id() >= data.nextView)
     {
         return std::nullopt;
     }

@@ -26,8 +26,7 @@ struct BftViewData
     BftProposalPtr inFlight; //!< may be null
     bool isPrepared{false};
 
-    /// @return none if it is malformed, if its last decision is not from before its next view, or
-    /// if its proposal in flight does not follow its last decision.
+    /// @return none if it is malformed, or its last decision is not from before its next view.
     static std::optional<BftViewData> Read(const fabric::BftSignedViewData& signedData);
 };
 

@@ -158,6 +158,11 @@ BftChain::Submit(Submission submission)
 void
 BftChain::Pool(Submission submission)
 {
+    if (m_isHalted)
+    {
+        submission.done("chain is stopped");
+        return;
+    }
     if (m_context.lie == OrdererLie::OMIT)
     {
         submission.done("");
@@ -208,6 +213,10 @@ BftChain::Pool(Submission submission)
 void
 BftChain::Receive(uint64_t sender, const SharedBytes& message, const SharedBytes& /* metadata */)
 {
+    if (m_isHalted)
+    {
+        return;
+    }
     auto& ingress = m_ingress[sender];
     if (!ingress)
     {
@@ -408,6 +417,7 @@ BftChain::Deliver(const BftDecision& decision)
     {
         // Only if more than f orderers lie. Fabric panics (blkstorage/blockfile_mgr.go, addBlock).
         m_thread.Await([this, number = block.GetNumber()](const BftThread::Task& /* never */) {
+            m_isHalted = true;
             m_observer.noticed("halted", number, "unexpected previous block hash");
         });
         return;

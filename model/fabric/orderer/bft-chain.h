@@ -103,6 +103,7 @@ class BftChain : public ConsensusChain, private BftApplication
     BftThread m_thread;
     BftNode m_node;
     std::unique_ptr<BftSynchronizer> m_synchronizer;
+    bool m_isHalted{false};
     bool m_isPoolFull{false}; //!< since it was last half empty
     EventId m_alarm;
     Time m_alarmTime{Time::Max()};

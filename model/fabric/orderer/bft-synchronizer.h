@@ -31,7 +31,7 @@ namespace iotledger
  *
  * Source: Hyperledger Fabric v3.1.4, orderer/consensus/smartbft/synchronizer_bft.go and
  * orderer/common/localconfig/config.go.
- * Left out: the watch for censorship. A source that is silent for STALL_TIMEOUT ends the
+ * Left out: the watch for censorship. A forged block, or STALL_TIMEOUT without one, ends the
  * synchronization, where Fabric would turn to another source.
  */
 class BftSynchronizer
