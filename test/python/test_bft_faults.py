@@ -44,6 +44,12 @@ def test_one_more_liar_forks_the_ledger(tmp_path, orderers, liars):
     assert not events(lie(tmp_path, "equivocate", liars, orderers=orderers, seconds=4), "fork").empty
 
 
+def test_the_answer_tells_of_a_fork_that_only_peers_see(tmp_path):
+    result = simulate(tmp_path, [{"type": "compromise", "node": "orderer*", "lie": "sign", "until": "5s"}], seconds=6)
+
+    assert events(result, "fork").empty and any("has forked" in warning for warning in result.answer.warnings)
+
+
 def test_one_more_liar_keeps_the_leader_that_omits(tmp_path):
     result = lie(tmp_path, "omit", 2, seconds=4)
 

@@ -45,6 +45,8 @@ class Ordering(Subject):
             yield f"ordering never resumed{where(tables, halted)}; that pause counts until the last client gave up"
         if len(forks := tables.events[tables.events["event"] == "fork"]):
             yield f"honest orderers wrote different blocks{where(tables, forks)}"
+        if len(forks := tables.events[tables.events["event"] == "forked"]):
+            yield f"a peer's chain has forked from that of the orderers{where(tables, forks)}"
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
         """Prints a row for each point, and one for each lie."""
