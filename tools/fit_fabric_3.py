@@ -23,7 +23,7 @@ from numpy.typing import NDArray
 
 from iotledger._base.places import PROFILES
 from iotledger.reproduce import fabric_3
-from iotledger.reproduce.fabric_3_runs import COSTS, Experiment, read_experiments
+from iotledger.reproduce.fabric_3_runs import COSTS, FITTED, Experiment, read_experiments
 
 BASE = PROFILES / "fabric" / "epyc-2-core.yaml"
 PROFILE = BASE.with_name(f"{COSTS}.yaml")
@@ -72,7 +72,7 @@ def main() -> None:
     parser.add_argument("--out", type=Path, default=PROFILE, help="profile to write")
     parser.add_argument("--jobs", type=int, help="number of parallel runs")
     arguments = parser.parse_args()
-    experiments = [own for own in read_experiments() if own.use == "fit"]
+    experiments = [own for own in read_experiments() if own.name in FITTED]
     identity = np.eye(len(GROUPS))
     logs = np.zeros(len(GROUPS))
     errors = simulate(experiments, logs, arguments.jobs)

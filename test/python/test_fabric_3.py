@@ -15,7 +15,7 @@ HEADER = "run,ordering,orderers,BatchTimeout,MaxMessageCount,load,in_flight,n,tx
 
 def compare(out, *names):
     experiments = [own for own in fabric_3_runs.read_experiments() if own.name in names]
-    assert [own.use for own in experiments] == ["check"] * len(names)
+    assert len(experiments) == len(names) and not set(names) & set(fabric_3_runs.FITTED)
     return {(row.source, row.item): row for row in fabric_3.compare(experiments, out, 1, repetitions=1)}
 
 
@@ -24,6 +24,7 @@ def test_repeats_of_a_run_have_the_same_settings():
 
     assert [run["run"] for run in experiments["raft4-k100"].runs] == ["raft4-k100", "raft4-r2-k100"]
     assert len(experiments["alt-bft4-full10"].runs) == 4
+    assert len(experiments["alt-bft4-full100"].runs) == 2  # in the other two, the timer cut the first block
     assert set(fabric_3_runs.FITTED) <= set(experiments)
     for own in experiments.values():
         settings = ("ordering", "orderers", "load", "in_flight", "rate", *fabric_3_runs.KEYS.values())
@@ -41,19 +42,47 @@ def test_counts_and_sizes_of_raft_are_as_measured(tmp_path):
     assert rows["raft4-d25-lone", "latency beyond the batch timeout"].holds
 
 
-def test_saturated_raft_is_as_fast_as_measured(tmp_path):
-    rows = compare(tmp_path, "alt-raft4-full10")
-
-    for item in ("throughput", "latency, mean", "CPU per transaction, peer"):
-        assert rows["alt-raft4-full10", item].holds, item
-
-
 def test_failover_of_raft_is_as_measured(tmp_path):
     rows = fabric_3_faults.compare(tmp_path, 1, ["f-raft4-kill-leader-b"])
     stream = io.StringIO()
     fabric_3_faults.print_results(rows, stream)
 
     assert "4 of 4 values are within their tolerance" in stream.getvalue()
+
+
+def test_counts_and_sizes_of_bft_are_as_measured(tmp_path):
+    rows = compare(tmp_path, "bft4-2s-10-5tps", "bft4-d25-lone", "bft7-lone", "t-bft4-abs40KB-burst")
+
+    assert [rows[name, "signatures"].simulated for name in ("bft4-d25-lone", "bft7-lone")] == [3, 5]
+    items = ("metadata without validation codes", "envelope", "transactions per block", "largest block",
+             "one-way delays of a decision", "bytes per transaction, peers to orderers")
+    exact = [row for row in rows.values() if row.item in items]
+    assert {row.item for row in exact} == set(items)
+    assert [row for row in exact if not row.holds] == []
+
+
+def test_saturated_bft_has_the_measured_share_of_rafts_throughput(tmp_path):
+    rows = compare(tmp_path, "alt-bft4-full10", "alt-raft4-full10")
+
+    for item in ("throughput", "latency, mean", "CPU per transaction, peer"):
+        assert rows["alt-raft4-full10", item].holds, item
+    for item in (fabric_3.SHARE, "throughput", "CPU per transaction, follower"):
+        assert rows["alt-bft4-full10", item].holds, item
+
+
+def test_timers_of_bft_are_as_measured(tmp_path):
+    """A new leader after 22 s if requests wait, and after 57 s if none does."""
+    rows = fabric_3_faults.compare(tmp_path, 1, ["f-bft4-kill-leader-c", "f-bft4-kill-leader-idle-c"], repetitions=1)
+
+    assert [row.limit_percent for row in rows] == [fabric_3.EXACT_PERCENT] * 5
+    assert [row for row in rows if not row.holds] == []
+
+
+def test_orderers_without_a_leader_find_a_restarted_one_after_grpcs_back_off(tmp_path):
+    """Attempts after 1, 2.6, 5.2, 9.3, 15.8, 26.3 and 43.1 s, so the restart at 30 s is not noticed at once."""
+    rows = fabric_3_faults.compare(tmp_path, 1, ["f-raft4-kill-two-followers"], repetitions=1)
+
+    assert 43 < next(row.simulated for row in rows if row.item == "new leader") < 53
 
 
 def test_own_runs_are_compared(tmp_path, capsys):

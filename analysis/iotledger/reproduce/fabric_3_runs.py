@@ -21,9 +21,10 @@ from .validation_runs import ROUND, RunsError
 
 MEASURED = Path(__file__).with_name("fabric-3-runs")
 COSTS = "epyc-2-core-3.1"
-# The experiments that tools/fit_fabric_3.py reads. No other one has an effect on the costs.
-FITTED = ("leveldb-create-k1", "raft4-50tps", "raft4-full1-k40", "raft4-k100", "alt-raft4-full100", "alt-leveldb",
-          "bft4-lone", "bft4-50tps", "bft4-full1-k40", "bft4-k100", "bft7-k100")
+# The experiments that tools/fit_fabric_3.py reads.
+FITTED = ("leveldb-create-k1", "raft4-50tps", "raft4-full1-k40", "raft4-k100", "alt-raft4-full100")
+# The experiments from whose CPU times the default of the orderer's VoteCost was estimated.
+ESTIMATED = ("bft4-lone", "bft7-lone", "bft4-full1-k40", "bft7-k100")
 QUIET = 0.12  # cores that other programs may have used in a run whose times are compared
 REPEAT = re.compile(r"-r2(?=-|$)|(?<=[a-z0-9])-[1-4]$")  # what sets the name of a repeat apart
 NEEDED = ("run", "ordering", "orderers", "batchtimeout", "maxmessagecount", "load", "n")
@@ -63,8 +64,8 @@ class Experiment:
 
     @property
     def use(self) -> str:
-        """fit if the costs were fitted to it, otherwise check."""
-        return "fit" if self.name in FITTED else "check"
+        """fit if a cost was derived from it, otherwise check."""
+        return "fit" if self.name in (*FITTED, *ESTIMATED) else "check"
 
     @property
     def is_quiet(self) -> bool:
