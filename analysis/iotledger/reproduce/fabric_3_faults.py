@@ -24,7 +24,7 @@ from .fabric_3_runs import MEASURED, make_network
 
 QUANTITIES = {"new_leader_s": "new leader", "next_block_s": "next block", "caught_up_s": "caught up",
               "suspected_s": "peer's suspicion", "failed_submits": "failed Submits",
-              "failed_for_good": "of these not committed", "unanswered": "no commit status"}
+              "failed_uncommitted": "of these not committed", "unanswered": "no commit status"}
 # An idle network is simulated as two transactions with the fault between them. It follows the first one by half the
 # time between two heartbeats of BFT, since the real phase is not known.
 IDLE = {"rate": 1 / 80, "load_s": 160, "fault_s": 3.0}
@@ -107,7 +107,7 @@ def measure(folder: Path, fault_s: float) -> dict[str, float]:
     return {"new_leader_s": first.get("leader-elected", math.nan), "caught_up_s": first.get("caught-up", math.nan),
             "suspected_s": first.get("censorship-suspected", math.nan),
             "next_block_s": agreed[pauses.idxmax()] - fault if len(pauses) else math.nan,
-            "failed_submits": float(len(failed)), "failed_for_good": float((~failed["id"].isin(committed)).sum()),
+            "failed_submits": float(len(failed)), "failed_uncommitted": float((~failed["id"].isin(committed)).sum()),
             "unanswered": float((table["ordered_s"].notna() & table["committed_s"].isna()).sum())}
 
 
