@@ -59,7 +59,7 @@ class Controls:
 
     def degrade(self, nodes: str, duration: Duration | None = None, *, delay: Duration | None = None,
                 loss: float | str | None = None, max_rate: str | None = None, others: str | Sequence[str] = ()) -> None:
-        """Adds delay and loss to the links of nodes, or limits their rate, for `duration`; without it, for good.
+        """Adds delay and loss to the links of nodes, or limits their rate, for `duration`; without it, permanently.
         For a site, these are its links to the sites in `others` (default: all)."""
         fields = {"delay": None if delay is None else f"{seconds(delay):.9f}s", "loss": loss, "maxRate": max_rate}
         self._add_fault("degrade", nodes, duration, others,
