@@ -200,7 +200,8 @@ LedgerPart::Write(const std::string& folder) const
     m_recorder.MakeBlocks().Write(folder + "/blocks.csv");
     m_recorder.GetConflicts().Write(folder + "/conflicts.csv");
     m_recorder.GetDisagreements().MakeTable().Write(folder + "/disagreements.csv");
-    if (!m_network.faults.IsEmpty() || m_recorder.HasUnconfirmedFailures())
+    const bool listsFaults = !m_network.faults.IsEmpty() && !m_network.faults.IsOpen();
+    if (listsFaults || m_hasHadFault || m_recorder.HasUnconfirmedFailures())
     {
         m_recorder.MakeUnconfirmed().Write(folder + "/unconfirmed.csv");
     }
@@ -394,6 +395,7 @@ LedgerPart::InstallFaults(int64_t stream)
                    }});
     faults.SetAlias("leader", [this] { return m_fabric.FindLeader(m_settings.channels.front()); });
     faults.Watch([this](const NodeFault& fault, bool begins) {
+        m_hasHadFault = true;
         if (begins && fault.type == "crash")
         {
             m_recorder.HandleCrash(fault.node);

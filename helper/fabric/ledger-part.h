@@ -80,6 +80,7 @@ class LedgerPart : public SimulationPart
     Ptr<WorkloadRun> m_workload;
     Ptr<LedgerCourse> m_course;
     LedgerRecorder m_recorder;
+    bool m_hasHadFault{false};
     std::unique_ptr<LedgerSubmitter> m_submitter;
     std::unique_ptr<LedgerAttacks> m_attacks;
     std::optional<ConsenterChanges> m_consenters; //!< none until a fault changes them

@@ -54,6 +54,7 @@ def explain(asked: str) -> str:
     if not found and not ending and not measured:
         raise ValueError(f"expected a key, section, fault type, table, column, event or quantity, got '{asked}' "
                          f"({_hint(words, [*map(_quantity, quantities.MEANINGS), *topics])})")
+    ending = sorted(ending, key=lambda topic: topic.name.startswith("faults[]"))  # they only modify other settings
     if not found and len(ending) <= MOST_IN_FULL:
         found, ending = ending, []
     parts = [_in_full(topic) for topic in (*measured, *found)]
