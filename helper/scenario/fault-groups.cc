@@ -147,7 +147,7 @@ ReadDegradation(const NodeFault& fault)
     const auto read = [&](const std::string& field, auto parse, auto isValid, const char* what) {
         const auto text = fault.fields.find(field);
         const bool isSet = text != fault.fields.end();
-        const auto value = isSet ? parse(text->second) : std::nullopt;
+        auto value = isSet ? parse(text->second) : std::nullopt;
         if (isSet && (!value || !isValid(*value)))
         {
             throw ScenarioError(fault.location, "faults[]." + field, what, text->second);
@@ -158,7 +158,7 @@ ReadDegradation(const NodeFault& fault)
     const auto isDelay = [](const Time& delay) { return delay.IsPositive() && delay <= Hours(1); };
     const auto isShare = [](double loss) { return loss >= 0 && loss <= 1; };
     const auto isRate = [](const DataRate& rate) { return rate.GetBitRate() > 0; };
-    const LinkDegradation degradation{
+    LinkDegradation degradation{
         read("delay", quantity::ParseTime, isDelay, "a time from 0s to 1h").value_or(Time()),
         read("loss", quantity::ParseShare, isShare, "a number from 0 to 1").value_or(0),
         read("maxRate", quantity::ParseRate, isRate, "a rate above 0 such as 1Mbps")};

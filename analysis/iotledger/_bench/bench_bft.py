@@ -19,9 +19,10 @@ SCENARIO = DRIVER.parent / "bench" / "bft.yaml"
 LIMIT = 2  # times the CPU time of Raft
 HEAD = ("ordering", "CPU [s]", "times Raft")
 RAFT, SAME_BLOCKS = "Raft", "BFT, the same blocks"
-SETTINGS = {RAFT: {},
-            SAME_BLOCKS: {"fabric.OrdererType": "BFT", "fabric.SmartBFT.RequestBatchMaxInterval": "2s"},
-            "BFT, default timer": {"fabric.OrdererType": "BFT"}}
+SETTINGS: dict[str, dict[str, str]] = {
+    RAFT: {},
+    SAME_BLOCKS: {"fabric.OrdererType": "BFT", "fabric.SmartBFT.RequestBatchMaxInterval": "2s"},
+    "BFT, default timer": {"fabric.OrdererType": "BFT"}}
 
 
 def run(out: Path, repetitions: int, programs: Path | None = None) -> None:

@@ -302,7 +302,7 @@ ChainSupport::WriteNext()
 void
 ChainSupport::Configure()
 {
-    const auto& config = GetConfig();
+    const auto& config = m_ledger.GetConfig();
     m_cutter.Configure({config.batchSize.maxMessageCount, config.batchSize.preferredMaxBytes},
                        config.batchTimeout);
 }
