@@ -153,8 +153,9 @@ main(int argc, char* argv[])
         {
             scenario.Set("faults", "[{ type: crash, node: [" + crashed + "] }]");
         }
-        std::filesystem::create_directories(folder + "/" + type);
-        RunScenario(scenario, 1, folder + "/" + type);
+        const auto out = std::filesystem::path(folder) / type;
+        std::filesystem::create_directories(out);
+        RunScenario(scenario, 1, out.string());
         std::cout << "wrote " << folder << "/" << type << "/blocks.csv\n";
     }
     return 0;

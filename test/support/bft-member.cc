@@ -167,11 +167,12 @@ BftSchedule::Member::Scramble(fabric::BftMessage message)
         content->set_view(near(node->GetView()));
         content->set_seq(near(ledger.size()));
     };
-    message.has_pre_prepare()               ? move(message.mutable_pre_prepare())
-    : message.has_prepare()                 ? move(message.mutable_prepare())
-    : message.has_commit()                  ? move(message.mutable_commit())
-    : message.has_heart_beat()              ? move(message.mutable_heart_beat())
-    : message.has_state_transfer_response() ? move(message.mutable_state_transfer_response())
+    message.has_pre_prepare()  ? move(message.mutable_pre_prepare())
+    : message.has_prepare()    ? move(message.mutable_prepare())
+    : message.has_commit()     ? move(message.mutable_commit())
+    : message.has_heart_beat() ? move(message.mutable_heart_beat())
+    : message.has_state_transfer_response()
+        ? move(message.mutable_state_transfer_response())
         : message.mutable_view_change()->set_next_view(near(node->GetView() + 1));
     return message;
 }
@@ -275,7 +276,8 @@ BftSchedule::Member::Fetch()
     for (const auto& other : m_schedule.m_members)
     {
         if (other->id != id && other->node && !other->isFrozen &&
-            !m_schedule.m_links[{id, other->id}].isCut && !m_schedule.m_links[{other->id, id}].isCut)
+            !m_schedule.m_links[{id, other->id}].isCut &&
+            !m_schedule.m_links[{other->id, id}].isCut)
         {
             sources.push_back(other.get());
         }

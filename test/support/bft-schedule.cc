@@ -216,7 +216,7 @@ BftSchedule::Check(const Member& member)
     }
     // Any two sets of more than (n + f) / 2 have an honest node in common.
     const bool isQuorum = 2 * signers.size() > m_ids.size() + (m_ids.size() - 1) / 3;
-    const char* fault = proposal->GetSequence() != sequence     ? "a gap"
+    const char* fault = proposal->GetSequence() != sequence       ? "a gap"
                         : proposal->digest != m_decided[sequence] ? "a fork"
                         : !isQuorum                               ? "too few signatures"
                                                                   : nullptr;

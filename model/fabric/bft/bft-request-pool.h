@@ -60,10 +60,10 @@ class BftRequestPool
     Expired Expire(Time now);
 
     bool HasFullBatch() const;
-    BftBatch GetBatch() const;           //!< its requests stay in the pool
-    Time GetOldestArrival() const;       //!< of a pool that is not empty
-    std::size_t GetSize() const;         //!< requests
-    uint64_t GetBytes() const;           //!< [B]
+    BftBatch GetBatch() const;     //!< its requests stay in the pool
+    Time GetOldestArrival() const; //!< of a pool that is not empty
+    std::size_t GetSize() const;   //!< requests
+    uint64_t GetBytes() const;     //!< [B]
 
   private:
     struct Item
