@@ -23,7 +23,7 @@ from iotledger._results import answer, conditions, report, summary
 from iotledger._subjects import load
 
 SHIPPED = sorted((Path(__file__).resolve().parents[2] / "scenarios").glob("*.yaml"))
-LEDGERS = [path for path in SHIPPED if path.stem.startswith("fabric-")]  # test_pcap.py checks the others
+LEDGERS = [path for path in SHIPPED if path.stem.startswith(("fabric-", "bft-"))]  # test_pcap.py checks the others
 PLANT = """name: plant
 network: { fidelity: message }
 traffic: { duration: 10s, publishers: { count: 4, interval: 1s } }

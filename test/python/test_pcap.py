@@ -14,7 +14,7 @@ from iotledger import cli
 from test_answer import check_shipped
 
 ALL = sorted((Path(__file__).resolve().parents[2] / "scenarios").glob("*.yaml"))
-LEDGERS = [path for path in ALL if path.stem.startswith("fabric-")]
+LEDGERS = [path for path in ALL if path.stem.startswith(("fabric-", "bft-"))]
 SCENARIOS = [path for path in ALL if path not in LEDGERS]
 LEDGER_TABLES = ("transactions.csv", "blocks.csv", "caliper.csv", "events.csv", "resources.csv")
 TABLES = ("operations.csv", "events.csv", "resources.csv")
