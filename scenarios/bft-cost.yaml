@@ -35,7 +35,7 @@ workload:
     - label: full
       operation: CreateAsset
       txNumber: 600
-      rateControl: { type: fixed-load, opts: { transactionLoad: 300, startTps: 1000 } }
+      rateControl: { type: closed-loop, opts: { slots: 300 } }
 
 sweep:
   fabric.OrdererType: [etcdraft, BFT]

@@ -157,7 +157,7 @@ def test_a_recording_of_every_scenario_has_nothing_malformed(path, tmp_path):
 def test_a_recording_of_every_ledger_has_nothing_malformed(path, tmp_path):
     scenario = il.Scenario.load(path)
     axes = {key: values[0] for key, values in scenario.axes.items()}
-    scenario = scenario.at_point(axes).set("network.transport", "tcp")
+    scenario = scenario.at_point(axes).set("network.transport", "tcp").set("network.fidelity", "packet")
     scenario.set("faults", []).set("workload.rounds", [{
         "label": "write", "operation": LEDGER_OPERATIONS[scenario.get("fabric.chaincode")],
         "txNumber": 20, "rateControl": {"type": "closed-loop", "opts": {"slots": 10}}}])
