@@ -9,6 +9,7 @@
 #include "bft-blocks.h"
 #include "equivocation.h"
 
+#include "ns3/block-causes.h"
 #include "ns3/cause-observer.h"
 #include "ns3/channel-config.h"
 #include "ns3/fabric-message.h"
@@ -26,6 +27,7 @@ namespace
 {
 
 /// [B] of a record in the write-ahead log besides the proposal: a vote, length and checksum.
+/// Source: an estimate, not a measurement.
 constexpr uint64_t BFT_RECORD_OVERHEAD = 300;
 
 std::vector<uint64_t>
@@ -424,18 +426,10 @@ BftChain::Deliver(const BftDecision& decision)
     }
     m_thread.Compute(m_context.costs->decide.Of(block.GetBytes().GetSize()));
     m_thread.Await([this, block](BftThread::Task done) {
-        if (auto* causes = CauseObserver::Get())
-        {
-            const auto& channel = m_ledger.GetConfig().channel;
-            const auto number = block.GetNumber();
-            const auto cut = CauseObserver::Key::Of(channel, number, CauseObserver::BLOCK_CUT);
-            causes->Rejoin(cut, cut, "BFT consensus behind other blocks");
-            causes->NameSubject("block " + std::to_string(number));
-            if (IsLeader())
-            {
-                causes->Hold(CauseObserver::Key::Of(channel, number, CauseObserver::BLOCK_AGREED));
-            }
-        }
+        NoteAgreement(m_ledger.GetConfig().channel,
+                      block.GetNumber(),
+                      IsLeader(),
+                      "BFT consensus behind other blocks");
         m_observer.agreed(block.GetNumber());
         m_ledger.Write(block, std::nullopt, std::move(done));
     });
