@@ -141,7 +141,7 @@ def joules(value: float | None) -> str:
 
 def readings() -> list[str]:
     """The shipped scenario: a line for each profile."""
-    lines = ["link,mean latency,p99,radio energy per reading,the same with TLS"]
+    lines = ["link,mean latency,p99,radio energy per reading,energy with TLS"]
     for profile in PROFILES:
         plain = reading(profile)
         lines.append(",".join([profile, human(plain.latency, "s"), human(plain.p99, "s"), joules(plain.radio),
