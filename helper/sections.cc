@@ -65,22 +65,23 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             "file.").NotSwept(),
         Own("question", Form::TEXT, "",
             "The question that the scenario answers, shown first in the terminal and the report. "
-            "The keys question, answer and require do not affect the simulation. The keys question "
-            "and answer are not inherited from an included file.").NotSwept(),
+            "The keys question, answer and require do not affect the simulation. A scenario does "
+            "not inherit the keys question and answer from a file that it includes.").NotSwept(),
         Structure("answer", Shape::NAMES, "a list of quantities such as [p95 latency, loss]",
-            "The quantities that answer the question, with the main quantity first. Name them as "
-            "in the conditions of iot-ledger find. Default: latency and throughput. If the "
-            "scenario has faults, or at least 1 % of a round's transactions fail, the default is "
-            "loss and latency.").Optional().NotSwept(),
+            "The measured quantities that are reported as the answer to the scenario's question, "
+            "with the main quantity first. The quantities have the same names as in the conditions "
+            "of iot-ledger find, such as p95 latency. Default: latency and throughput. If the "
+            "scenario has faults, or at least 1 % of the transactions in a workload round fail, "
+            "the default is loss and latency.").Optional().NotSwept(),
         Own("require", Form::TEXT, "",
-            "A condition that every run has to meet, such as p95 latency < 1s and loss < 0.1%. "
-            "Otherwise the exit code is 1. The value none removes a condition inherited from an "
-            "included file.").NotSwept(),
+            "A condition that every run has to meet, such as p95 latency < 1s and loss < 0.1%. If "
+            "a run does not meet the condition, the exit code is 1. The value none removes a "
+            "condition inherited from an included file.").NotSwept(),
         Own("seed", Form::COUNT, "1", "Seed of all random number streams.").UpTo(LARGEST_SEED),
         Own("timeLimit", Form::TIME, "86400s",
-            "Simulated time at which a run ends, even if operations are still pending. If the "
-            "scenario's durations and timeouts add up to more than half a day, the default limit "
-            "is that sum plus one day.")
+            "Simulated time at which a run ends, even if operations are still pending. The default "
+            "is one day. In a long scenario, whose durations and timeouts add up to more than half "
+            "a day, the default is their sum plus one day.")
             .AtLeast(NanoSeconds(1)),
         Own("include", Form::TEXT, "",
             "Another scenario file to use as a base. Keys in this file override those of the "
@@ -89,7 +90,8 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             "Parameter sweep: keys with lists of values. Each combination of values is one point "
             "of the sweep."),
         Own("sweep.repetitions", Form::COUNT, "1",
-            "Number of runs per point, each with different random numbers."),
+            "Number of runs for each point of the sweep (each combination of values). Each run "
+            "uses different random numbers."),
         Structure("faults", Shape::LIST, "a list of faults such as [{ type: crash, node: broker }]",
             "Faults to inject during a run: failures, attacks and planned changes."),
         Own("faults[].type", Form::CHOICE, "tamper-key",
@@ -97,32 +99,37 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             .WithChoices({faults.begin(), faults.end()}),
         Own("faults[].at", Form::TIME, "0s",
             "Start time of the fault, measured from the start of the run. In a scenario with a "
-            "ledger, the time of a fault on a node is measured from the moment the chaincode can "
-            "first be invoked."),
+            "ledger, faults that affect a node are instead timed from the end of the ledger's "
+            "startup, when the chaincode can first be invoked."),
         Own("faults[].until", Form::TIME, "0s",
-            "End time of the fault, measured from the same moment as the field at. Default: the "
-            "fault never ends.").Optional(),
+            "End time of the fault, measured from the same moment as its start time (faults[].at). "
+            "Default: the fault never ends.").Optional(),
         Own("faults[].node", Form::TEXT, "leader",
             "Affected node, or a list of nodes such as [orderer1, peer1.org2]. A list creates one "
-            "fault per entry. A glob such as peer*.org3, a role or the name of a device group "
-            "selects all matching nodes to which the fault can apply. If a crash's glob matches "
-            "peers or orderers, only those nodes crash. The value leader selects the leading "
-            "orderer at the time of the fault. The name of a site selects all of its nodes.")
+            "fault per entry. A wildcard pattern (such as peer*.org3), a role (such as peer) or "
+            "the name of a device group selects all matching nodes to which the fault can apply. "
+            "If the pattern of a crash fault matches peers or orderers as well as other nodes, "
+            "only the peers and orderers crash. The value leader selects the leading orderer at "
+            "the time of the fault. The name of a site (see network.topology.sites) selects all "
+            "nodes at that site.")
             .As(Shape::NAMES),
         Own("faults[].from", Form::TEXT, "",
-            "Nodes that a partition separates from those in the field node: names, globs, roles or "
-            "sites. Default: all other nodes. With degrade: the sites at the other end of the "
-            "degraded links. Default: all other sites.").As(Shape::NAMES).Optional(),
+            "For a partition fault: the nodes that are cut off from the nodes in faults[].node "
+            "(default: all other nodes). Give them as names, wildcard patterns, roles or sites. "
+            "For a degrade fault: the sites at the other end of the degraded links (default: all "
+            "other sites).").As(Shape::NAMES).Optional(),
         Own("faults[].oneWay", Form::FLAG, "false",
-            "Whether a partition drops only the traffic that the nodes in the field node send."),
+            "Whether a network partition blocks only one direction. If true, only the traffic sent "
+            "by the nodes in faults[].node is dropped."),
         Own("faults[].delay", Form::TIME, "0s",
-            "One-way delay that degrade adds to the link, in each direction; at most 1h.")
+            "One-way delay that a degrade fault adds to the link, in each direction; at most 1h.")
             .Optional(),
         Own("faults[].loss", Form::NUMBER, "0",
-            "Share of packets, from 0 to 1, that degrade drops in each direction, in addition to "
-            "the link's own loss.").Optional(),
+            "Fraction of packets, from 0 to 1, that a degrade fault drops in each direction, in "
+            "addition to the link's own loss.").Optional(),
         Own("faults[].maxRate", Form::RATE, "1Gbps",
-            "Data rate to which degrade limits the link, in each direction. Default: no limit.")
+            "Data rate to which a degrade fault limits the link, in each direction. Default: no "
+            "limit.")
             .Optional(),
     };
     // clang-format on
@@ -130,8 +137,9 @@ DescribeScenario(const std::vector<SectionDescription>& others)
     {
         section.events.push_back({fault + "-missed",
                                   "The fault " + fault +
-                                      " did not happen: the run ended first, or the fault had "
-                                      "nothing to act on. The column detail gives the reason."});
+                                      " was scheduled but not injected: the run ended before the "
+                                      "fault's start time, or there was no target to which the "
+                                      "fault could apply. The column detail gives the reason."});
     }
     section.isAskedFor = [](const ScenarioValue&) { return true; };
     section.checkParts = [](const ScenarioValue& scenario, const ScenarioParts& parts) {

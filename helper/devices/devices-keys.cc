@@ -92,19 +92,20 @@ DescribeDevices()
     section.keys = {
         Structure("devices", Shape::NAMED, "a map of groups by name, such as { meter: { program: plant:meter } } "
             "(a number of devices is keyVerification.devices)",
-            "Named groups of devices that run a program that you write. The devices of a group "
-            "named meter are meter1, meter2 …, and their role in the section hosts is meter."),
+            "Named groups of devices that run a program that you write. For example, the devices "
+            "of a group named meter are named meter1, meter2 …, and the entry hosts.meter "
+            "configures their machines."),
         Own("devices.duration", Form::TIME, "3600s",
-            "Maximum run time of the device programs. With a ledger, this time starts once the "
-            "chaincode can be invoked. With the section platform, it starts when applications "
-            "begin to send requests.")
+            "Maximum run time of the device programs. In a scenario with a ledger, this time "
+            "starts once the chaincode can be invoked. In a scenario with a platform section, it "
+            "starts when applications begin to send requests.")
             .AtLeast(NanoSeconds(1)),
         Own("devices.startSpread", Form::TIME, "1s",
             "Each device connects and starts its program at a random time, drawn uniformly between "
             "0 and this value."),
         Own("devices.*.program", Form::TEXT, "",
-            "Program (a plug-in) that each device of the group runs. A Python script can pass the "
-            "program as an argument instead.")
+            "Program (a plug-in) that each device of the group runs. If you run the scenario from "
+            "a Python script, you can omit this key and pass the program as an argument.")
             .OrOwn(OWN_DEVICES.kind),
         OwnParameters("devices.*.parameters", "the program"),
         Own("devices.*.count", Form::COUNT, "1", "Number of devices in the group.").UpTo(1'000'000),
@@ -113,20 +114,20 @@ DescribeDevices()
             "disconnected. QoS 1 and 2 messages then survive a lost connection, in both "
             "directions."),
         Own("devices.*.keys", Form::FLAG, "true",
-            "Whether the devices take part in the protocol of the section keyVerification, if "
-            "there is one. If so, they have key pairs, answer other devices' verification "
-            "requests, and can verify keys."),
+            "Whether the devices take part in key verification, if the scenario has a "
+            "keyVerification section. Devices that take part have key pairs, answer other devices' "
+            "verification requests, and can verify keys."),
         Own("devices.*.ledger", Form::FLAG, "true",
-            "Whether the devices are ledger clients, if the scenario has the section fabric or "
-            "platform."),
+            "Whether the devices are Fabric clients that can call the ledger. This key applies if "
+            "the scenario has a fabric or platform section."),
         Own("devices.*.organization", Form::TEXT, "",
             "Name of the organization that issues the devices' identities, such as Org2. The "
             "devices use that organization's first channel. Each device uses one of the "
             "organization's peers as its gateway, assigned round-robin. Default: the devices are "
             "assigned round-robin to all organizations."),
         Structure("devices.*.attributes", Shape::OWN, "a map",
-            "Attributes in the devices' Fabric certificates, such as { role: meter }. They "
-            "override fabric.organizations[].attributes.")
+            "Attributes in the devices' Fabric certificates, such as { role: meter }. These "
+            "attributes override fabric.organizations[].attributes.")
             .Optional(),
     };
     // clang-format on
@@ -144,10 +145,11 @@ DeviceRow::Describe()
     using Row = DeviceRow;
     // clang-format off
     static const auto table = DescribeTable("devices", ResultTable::Join::APPEND,
-        "One row per call of node.record. After the columns below, there is one column for each "
-        "keyword argument that programs pass to node.record. Omitted keywords leave empty cells, "
-        "and booleans are 0 or 1. Such a column has the type text if any cell is not a number as "
-        "the simulator writes it; examples are open, NA, 007 and 1.50.", {
+        "One row for each call of node.record by a device program. After the fixed columns, there "
+        "is one column for each keyword argument that programs pass to node.record. Omitted "
+        "keywords leave empty cells, and booleans are 0 or 1. A keyword's column has the type text "
+        "if any of its cells is not a number in the simulator's own format. For example, a cell "
+        "with open, NA, 007 or 1.50 makes the column text.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("time_s", &Row::time, "s", "When node.record was called."),
         Column("node", &Row::node, "", "The device."),
@@ -163,19 +165,21 @@ PublishRow::Describe()
     using Row = PublishRow;
     // clang-format off
     static const auto table = DescribeTable("publishes", ResultTable::Join::APPEND,
-        "One row per message that a programmed device published.", {
+        "One row per message published by a device that runs your own program (see the key "
+        "devices).", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("node", &Row::node, "", "The device."),
         Column("group", &Row::group, "", "Group of the device."),
         Column("topic", &Row::topic, "", "Topic of the message."),
         Column("qos", &Row::qos, "", "Quality of service: 0, 1 or 2."),
         Column("bytes", &Row::bytes, "B", "Size of the payload."),
-        Column("start_s", &Row::start, "s", "When publish was called."),
+        Column("start_s", &Row::start, "s", "When the publisher called publish."),
         Column("latency_s", &Row::latency, "s",
             "Time until the broker's acknowledgement or, with QoS 0, until the connection "
             "accepted the message. Empty unless the outcome is ok."),
         Column("outcome", &Row::outcome, "",
-            "ok, refused, lost or unfinished (still in flight at the end of the run)."),
+            "How the publish ended: ok, refused, lost or unfinished (still in flight at the end of "
+            "the run)."),
     });
     // clang-format on
     return table;

@@ -60,22 +60,24 @@ DescribeFabric()
             "a policy.").Optional(),
         Structure("fabric.organizations[].roles", Shape::TEXTS,
             "a list of roles such as [admin, writer, reader]",
-            "Roles that are assigned round-robin to this organization's workload clients: admin, "
-            "client, or an organizational unit such as writer, which policies refer to as "
-            "'Org1MSP:writer'. Default: client.").Optional(),
+            "Roles of this organization's clients in the workload. The listed roles are assigned "
+            "to the clients round-robin. A role is admin, client, or an organizational unit such "
+            "as writer, which policies refer to as 'Org1MSP:writer'. Default: client.").Optional(),
         Structure("fabric.organizations[].attributes", Shape::OWN, "a map, or a list of maps",
             "Attributes in the certificates of this organization's clients, which a chaincode can "
-            "check, such as { role: auditor }. With a list of maps, the workload's clients use the "
-            "maps round-robin, and devices use the first map. Default: none.").Optional(),
+            "check, such as { role: auditor }. If you list several sets of attributes, the sets "
+            "are assigned round-robin to the workload's clients, and devices get the first set. "
+            "Default: none.").Optional(),
         Structure("fabric.organizations[].channels", Shape::TEXTS,
             "a list of channels such as [mychannel1]",
-            "Channels that the organization is a member of. Its peers join them, and its clients "
-            "use them. Default: all.").Optional(),
+            "Channels that the organization is a member of. The organization's peers join these "
+            "channels, and its clients use them. Default: all channels.").Optional(),
         Own("fabric.OrdererType", Form::CHOICE, "etcdraft",
             "Consensus of the ordering service. etcdraft: Raft, which tolerates crashes. BFT: "
-            "SmartBFT, which also tolerates orderers that lie. It needs Fabric 3, so "
-            "fabric.version defaults to 3.1. solo: one orderer without consensus, before Fabric 3. "
-            "A C++ program can register a consensus of its own.")
+            "SmartBFT, which also tolerates malicious (Byzantine) orderers. BFT needs Fabric 3, so "
+            "it changes the default of fabric.version to 3.1. solo: a single orderer without "
+            "consensus, available only before Fabric 3. Through the C++ API, you can register "
+            "another consensus protocol as a plug-in.")
             .WithChoices({"etcdraft", "BFT", "solo"})
             .OrOwn(OWN_CONSENSUS.kind, "consensusParameters"),
         OwnParameters("fabric.consensusParameters", "the consensus plug-in"),
@@ -84,19 +86,21 @@ DescribeFabric()
             "3f + 1. With BFT, the default is 4.")
             .UpTo(MOST_SERVERS),
         Own("fabric.channel", Form::TEXT, "mychannel",
-            "Name of the channel. Multiple channels are numbered: mychannel1, mychannel2 …"),
+            "Name of the channel. If fabric.channels is greater than 1, a number is appended to "
+            "the name: mychannel1, mychannel2 …"),
         Own("fabric.channels", Form::COUNT, "1", "Number of channels.").UpTo(MOST_SERVERS),
         Own("fabric.chaincode", Form::CHOICE, "asset-transfer-basic",
-            "Chaincode that is deployed on every channel. To run a real chaincode, give its folder "
-            "(with package.json or go.mod), its executable, or its loopback address.")
+            "Chaincode that is deployed on every channel. To run a real chaincode program instead "
+            "of a built-in model, give its folder (with package.json or go.mod), its executable, "
+            "or the loopback address at which it listens.")
             .WithChoices(chaincodes)
             .OrOwn(OWN_CHAINCODES.kind, "chaincodeParameters"),
         OwnParameters("fabric.chaincodeParameters",
             "the chaincode plug-in, or environment variables of a real chaincode"),
         Own("fabric.chaincodeProcess", Form::CHOICE, "",
-            "Which peers share one process of a real chaincode, including the process's global "
-            "variables. "
-            "Default: per-peer.").WithChoices({"per-peer", "per-organization", "shared"}).Optional(),
+            "Which peers share one operating system process of a real chaincode program. Peers "
+            "that share a process also share its global variables. Default: "
+            "per-peer.").WithChoices({"per-peer", "per-organization", "shared"}).Optional(),
         Own("fabric.chaincodeTimeout", Form::TIME, "",
             "Wall-clock timeout for a real chaincode to start, and to answer each call. If the "
             "timeout expires, the run fails. Default: 30s.").AtLeast(Seconds(1)).Optional(),
@@ -107,10 +111,12 @@ DescribeFabric()
             "Endorsement policy: ANY, ALL or MAJORITY of the organizations, or a signature policy "
             "such as AND('Org1MSP.peer', 'Org2MSP.peer')."),
         Structure("fabric.chaincodes", Shape::NAMED, "a map of chaincodes by name",
-            "Further chaincodes that are deployed on every channel, by name. Operations, devices "
-            "and other chaincodes call them by that name.").Optional(),
+            "Chaincodes that are deployed on every channel in addition to fabric.chaincode, each "
+            "under its own name. Operations, devices and other chaincodes call them by that "
+            "name.").Optional(),
         Own("fabric.chaincodes.*.chaincode", Form::CHOICE, "",
-            "The chaincode, as in fabric.chaincode.")
+            "The chaincode to deploy under this name. The key takes the same values as "
+            "fabric.chaincode.")
             .WithChoices(chaincodes).OrOwn(OWN_CHAINCODES.kind, "chaincodeParameters").Required(),
         OwnParameters("fabric.chaincodes.*.chaincodeParameters", "this chaincode plug-in"),
         Own("fabric.chaincodes.*.policy", Form::TEXT, "",
@@ -118,7 +124,7 @@ DescribeFabric()
             "signature policy. Default: fabric.policy."),
         Structure("fabric.chaincodes.*.collections", Shape::OWN,
             "the path of a collections_config.json, or a list of collections",
-            "Private data collections of this chaincode, as in fabric.collections.")
+            "Private data collections of this chaincode, in the same format as fabric.collections.")
             .Optional().OrSingle(Form::TEXT),
         Structure("fabric.collections", Shape::OWN,
             "the path of a collections_config.json, or a list of collections",
@@ -143,8 +149,8 @@ DescribeFabric()
         Own("fabric.BatchSize.AbsoluteMaxBytes", Form::SIZE, "10MB",
             "Maximum size of a transaction that an orderer accepts."),
         Own("fabric.BatchSize.PreferredMaxBytes", Form::SIZE, "2MB",
-            "Preferred maximum size of a block. A transaction that exceeds it gets a block of its "
-            "own. BFT ignores this size."),
+            "Preferred maximum size of a block. A transaction that exceeds this size gets a block "
+            "of its own. The BFT ordering service ignores this size."),
         Own("fabric.EtcdRaft.TickInterval", Form::TIME, "500ms",
             "Duration of a tick, which is Raft's unit of time.")
             .OnlyWith(withRaft)
@@ -158,55 +164,64 @@ DescribeFabric()
             "Maximum number of blocks that the leader has proposed and that have not reached "
             "consensus yet.").OnlyWith(withRaft),
         Own("fabric.EtcdRaft.SnapshotIntervalSize", Form::SIZE, "16MB",
-            "Total size of blocks after which an orderer takes the next Raft snapshot.")
+            "An orderer takes a new Raft snapshot when the blocks since its last snapshot reach "
+            "this total size.")
             .OnlyWith(withRaft),
         // Defaults: Hyperledger Fabric v3.1.4, internal/configtxgen/genesisconfig/config.go, except
         // for RequestPoolSize: sampleconfig/configtx.yaml.
         smartBft("RequestBatchMaxInterval", Form::TIME, "50ms",
-            "Maximum time that the BFT leader waits for a full block. The interval starts at the "
-            "previous decision, not at the first transaction.").AtLeast(MilliSeconds(1)),
+            "Maximum time that the BFT leader waits for a full block. The time is measured from "
+            "when the orderers agreed on the previous block, not from the arrival of the first "
+            "transaction.").AtLeast(MilliSeconds(1)),
         smartBft("RequestBatchMaxCount", Form::COUNT, "",
-            "Ignored, as in Fabric: fabric.BatchSize.MaxMessageCount overrides it.").Optional(),
+            "This key has no effect, as in Fabric: fabric.BatchSize.MaxMessageCount overrides "
+            "it.").Optional(),
         smartBft("RequestBatchMaxBytes", Form::SIZE, "",
-            "Ignored, as in Fabric: fabric.BatchSize.AbsoluteMaxBytes overrides it.").Optional(),
+            "This key has no effect, as in Fabric: fabric.BatchSize.AbsoluteMaxBytes overrides "
+            "it.").Optional(),
         smartBft("RequestMaxBytes", Form::SIZE, "",
-            "Maximum size of a transaction in the request pool. Default: "
-            "fabric.BatchSize.AbsoluteMaxBytes.").Optional(),
+            "Maximum size of a transaction in a BFT orderer's request pool (its queue of "
+            "transactions to order). Default: fabric.BatchSize.AbsoluteMaxBytes.").Optional(),
         smartBft("RequestPoolSize", Form::COUNT, "100000",
-            "Maximum number of transactions that wait at an orderer. The default is that of "
-            "Fabric's sample; a configtx.yaml without a SmartBFT section gives 400."),
+            "Maximum number of transactions that wait in a BFT orderer's request pool. The default "
+            "is from Fabric's sample configuration. If you load a configtx.yaml that has no "
+            "SmartBFT section, the value is 400."),
         smartBft("RequestForwardTimeout", Form::TIME, "2s",
             "Time after which a follower forwards a waiting transaction to the leader.")
             .AtLeast(MilliSeconds(1)),
         smartBft("RequestComplainTimeout", Form::TIME, "20s",
-            "Time from forwarding a transaction until a follower that still has it asks for a "
-            "view change.").AtLeast(MilliSeconds(1)),
+            "If a transaction is still not ordered this long after a follower forwarded it to the "
+            "leader, the follower requests a view change (a new leader).").AtLeast(MilliSeconds(1)),
         smartBft("RequestAutoRemoveTimeout", Form::TIME, "180s",
-            "Time from that complaint until the orderer drops the transaction.")
+            "If a transaction is still not ordered this long after RequestComplainTimeout expired "
+            "for it, the orderer drops the transaction.")
             .AtLeast(MilliSeconds(1)),
         smartBft("ViewChangeResendInterval", Form::TIME, "5s",
-            "Interval at which an orderer repeats its request for a view change.")
+            "Interval at which an orderer repeats its request for a view change (a new leader).")
             .AtLeast(MilliSeconds(1)),
         smartBft("ViewChangeTimeout", Form::TIME, "20s",
-            "Time after which an unfinished view change is abandoned for the next one.")
+            "Timeout for a view change (a change of leader). When it expires, the orderers abandon "
+            "that view change and start another.")
             .AtLeast(MilliSeconds(1)),
         smartBft("LeaderHeartbeatTimeout", Form::TIME, "60s",
-            "Time without a message from the leader after which a follower asks for a view change.")
+            "If a follower receives no message from the leader for this long, it requests a view "
+            "change (a new leader).")
             .AtLeast(MilliSeconds(1)),
         smartBft("LeaderHeartbeatCount", Form::COUNT, "10",
             "Number of heartbeats that an idle leader sends within LeaderHeartbeatTimeout, "
             "but at most one per second.").UpTo(10'000),
         smartBft("CollectTimeout", Form::TIME, "1s",
-            "Time that an orderer waits for the others to report their views, after it has fetched "
-            "missing blocks.").AtLeast(MilliSeconds(1)),
+            "After an orderer has fetched missing blocks, it waits this long for the other "
+            "orderers to report their current view numbers.").AtLeast(MilliSeconds(1)),
         smartBft("IncomingMessageBufferSize", Form::COUNT, "200",
-            "Number of consensus messages that can wait to be processed. It is stored in the "
-            "channel configuration, but the simulated buffer has no limit."),
+            "Number of consensus messages that can wait to be processed. The value is stored in "
+            "the channel configuration, but the simulated buffer has no limit."),
         smartBft("SyncOnStart", Form::FLAG, "false",
-            "Whether an orderer fetches missing blocks from the others when it starts."),
+            "Whether an orderer fetches missing blocks from the other orderers when it starts."),
         smartBft("SpeedUpViewChange", Form::FLAG, "false",
-            "Whether an orderer joins a view change after f + 1 requests, instead of waiting for a "
-            "quorum."),
+            "Whether an orderer joins a view change as soon as f + 1 orderers have requested it, "
+            "instead of waiting for a quorum. Here f is the number of faulty orderers that BFT "
+            "tolerates."),
         Own("fabric.stateDatabase", Form::CHOICE, "LevelDB",
             "Database for the world state of each peer. CouchDB runs as a process on the peer's "
             "host, and supports rich queries. goleveldb is the name of LevelDB in core.yaml.")
@@ -216,7 +231,7 @@ DescribeFabric()
             "a definition such as { fields: [type, owner], ddoc: d, name: n, collection: c }. "
             "Default: the files in META-INF/statedb/couchdb of the chaincode's folder.").Optional(),
         Structure("fabric.chaincodes.*.indexes", Shape::OWN, "a list of indexes, or none",
-            "This chaincode's CouchDB indexes, as in fabric.indexes.").Optional(),
+            "This chaincode's CouchDB indexes, in the same format as fabric.indexes.").Optional(),
         Attribute("fabric.couchDBConfig.cacheSize", "CouchDb", "CacheSize")
             .OnlyWith({{"fabric.stateDatabase", "CouchDB"}}),
         Attribute("fabric.couchDBConfig.internalQueryLimit", "CouchDb", "InternalQueryLimit")
@@ -232,9 +247,10 @@ DescribeFabric()
         Attribute("fabric.gateway.broadcastTimeout", "FabricPeer", "BroadcastTimeout")
             .OnlyWith({{"fabric.version", "2.4", true}}),
         Own("fabric.deliveryclient.policy", Form::CHOICE, "cluster",
-            "How a peer fetches the blocks of a BFT channel. cluster: from one orderer, while the "
-            "others send it headers, so that it notices withheld blocks. simple: from one orderer "
-            "only, as with Raft. Source: core.yaml, peer.deliveryclient.policy.")
+            "How a peer fetches the blocks of a BFT channel. cluster: the peer receives blocks "
+            "from one orderer and block headers from the others, so it notices if that orderer "
+            "withholds blocks. simple: the peer receives blocks from one orderer and nothing from "
+            "the others, as with Raft. Source: core.yaml, peer.deliveryclient.policy.")
             .WithChoices({"cluster", "simple"})
             .OnlyWith({{"fabric.OrdererType", "BFT"}}),
         Attribute("fabric.deliveryclient.blockCensorshipTimeoutKey", "FabricPeer",
@@ -245,8 +261,8 @@ DescribeFabric()
         Attribute("fabric.gossip.blockGossipEnabled", "FabricPeer", "BlockGossip"),
         Own("fabric.gossip.orgLeader", Form::CHOICE, "every",
             "Which peers pull blocks from an orderer: every peer, or only the first of each "
-            "organization. With first, the other peers receive the blocks from that peer by "
-            "gossip.").WithChoices({"every",
+            "organization. With the value first, the organization's other peers receive the blocks "
+            "from its first peer by gossip.").WithChoices({"every",
             "first"}),
         Attribute("fabric.gossip.publishStateInfoInterval", "FabricPeer",
             "PublishStateInfoInterval").OnlyWith({{"fabric.gossip.enabled", "true"}}),
@@ -284,32 +300,38 @@ DescribeFabric()
         Attribute("fabric.pvtdataStore.deprioritizedDataReconcilerInterval",
             "FabricPeer", "DeprioritizedDataReconcilerInterval"),
         Own("fabric.configtx", Form::TEXT, "none",
-            "Path of a configtx.yaml. Keys in the fabric section override the values from that "
-            "file.")
+            "Path of a configtx.yaml to read the channel configuration from. Keys in the "
+            "scenario's fabric section override the values from that file. none: no file is read.")
             .NotSwept(),
         Own("fabric.profile", Form::TEXT, "none",
-            "Name of the profile to use in the file fabric.configtx.").NotSwept(),
+            "Name of the profile to use from the configtx.yaml that fabric.configtx "
+            "names.").NotSwept(),
         Own("fabric.ordererProfile", Form::TEXT, "none",
             "Name of the profile in fabric.configtx that describes the orderers' system channel. "
-            "Only files for Fabric before 2.3 need such a profile. With none, the simulator uses "
-            "the only profile that defines the channel's consortium.")
+            "Only files written for Fabric before 2.3 need such a profile. With the value none, "
+            "the simulator looks for a profile that defines the channel's consortium; there must "
+            "be exactly one.")
             .NotSwept(),
         Own("fabric.costs", Form::TEXT, "none",
             "Cost profile, which gives the processing times of Fabric's programs: the name of a "
-            "measured profile (epyc-2-core), or a file. none: the built-in defaults.")
+            "measured profile (epyc-2-core), or a file. none: the simulator's built-in processing "
+            "times apply.")
             .As(Shape::PROFILE),
         Own("faults[].lie", Form::CHOICE, "alter",
-            "Behavior of a compromised orderer. alter: it changes a transaction in the blocks that "
-            "it delivers. rehash: like alter, but it recomputes the block's hash. sign: like "
-            "rehash, but it signs the block again. withhold: it delivers no blocks. omit: it "
-            "acknowledges transactions but does not order them. equivocate: as the leader, it "
-            "proposes different blocks to different followers; with BFT, it also votes for both.")
+            "Behavior of a compromised orderer. alter: the orderer changes a transaction in the "
+            "blocks that it delivers. rehash: the orderer changes a transaction and recomputes the "
+            "block's hash. sign: the orderer changes a transaction, recomputes the hash and signs "
+            "the block again. withhold: the orderer delivers no blocks. omit: the orderer "
+            "acknowledges transactions but does not order them. equivocate: while the orderer is "
+            "the leader, it proposes conflicting blocks to different followers; with BFT, it also "
+            "votes for both blocks.")
             .WithChoices({"alter", "rehash", "sign", "withhold", "omit", "equivocate"}),
         Own("faults[].forgery", Form::CHOICE, "results",
-            "How a client tampers with endorsed transactions (forge-endorsement). results: it adds "
-            "a write that nobody endorsed. signature: it signs in an endorser's name with its own "
-            "key. authority: it uses an endorser certificate from a fake certificate authority. "
-            "omission: it removes an endorsement.")
+            "How a client tampers with endorsed transactions in a forge-endorsement fault. "
+            "results: the client adds a write that nobody endorsed. signature: the client signs in "
+            "an endorser's name, but with the client's own key. authority: the client uses an "
+            "endorser certificate from a fake certificate authority. omission: the client removes "
+            "an endorsement.")
             .WithChoices({"results", "signature", "authority", "omission"}),
     };
     section.roles = {
@@ -323,8 +345,8 @@ DescribeFabric()
             "An administrator adds a previously removed orderer to the consenters of all "
             "channels."},
         {"compromise", Target::ROLES, "an orderer or leader", {"lie", "until"},
-            "An orderer deceives peers, clients or other orderers. The field lie selects its "
-            "behavior.", true},
+            "An orderer deceives peers, clients or other orderers. The field named lie selects how "
+            "the orderer misbehaves.", true},
         {"expire", Target::ROLES, "a client", {},
             "The certificate of a ledger client expires.", true},
         {"forge-endorsement", Target::ROLES, "a client", {"forgery", "until"},
@@ -338,35 +360,41 @@ DescribeFabric()
             "The certificate of a ledger client is revoked on all its channels.", true},
     };
     section.events = {
-        {"load-began", "The chaincode can now be invoked. The times of faults are measured from "
-                       "this event."},
+        {"load-began",
+            "The ledger's startup is complete, and the chaincode can now be invoked. The times of "
+            "faults are measured from this event."},
         {"leader-elected", "This orderer became the leader of a Raft term or of a BFT view.", {
             {"channel", "The channel."}}},
         {"complaint", "A BFT orderer asked for a view change, which replaces the leader.", {
             {"channel", "The channel."},
-            {"cause", "Why it suspects the leader."}}},
-        {"caught-up", "A BFT orderer fetched blocks that it had missed from other orderers.", {
+            {"cause", "Why the orderer suspects that the leader is faulty."}}},
+        {"caught-up",
+            "A BFT orderer that had fallen behind fetched its missing blocks from other "
+            "orderers.", {
             {"channel", "The channel."},
             {"count", "Number of blocks."}}},
         {"pool-full",
             "The request pool of a BFT orderer became full, so further transactions have to "
             "wait.", {
             {"channel", "The channel."}}},
-        {"halted", "An orderer stopped ordering a channel, at a point where Fabric panics.", {
+        {"halted",
+            "An orderer stopped ordering a channel because of a fatal error, on which a real "
+            "Fabric orderer would panic and exit.", {
             {"channel", "The channel."},
             {"cause", "The reason."}}},
         {"censorship-suspected",
-            "A peer of a BFT channel left its orderer, because a block had not come within the "
-            "block censorship timeout although another orderer had sent its header.", {
+            "A peer of a BFT channel suspected its orderer of withholding a block, and switched to "
+            "another orderer. The peer had received the block's header from a different orderer, "
+            "but the block did not arrive within the block censorship timeout.", {
             {"channel", "The channel."},
             {"peer", "The suspected orderer."},
-            {"seconds", "Time since the header came."}}},
+            {"seconds", "Time since the peer received the block's header."}}},
         {"fork", "Two honest orderers wrote different blocks with the same number.", {
             {"channel", "The channel."},
             {"peer", "The orderer that wrote its block first."}}},
         {"messages-lost",
-            "The Raft leader changed or failed, and messages that it had acknowledged but not yet "
-            "ordered were lost.", {
+            "The Raft leader changed or failed, and messages (transactions) that it had "
+            "acknowledged to clients but not yet ordered were lost.", {
             {"channel", "The channel."},
             {"count", "Number of messages."}}},
         {"commits-resumed",
@@ -374,21 +402,25 @@ DescribeFabric()
             "leader changed without a crash, the event marks the new leader's first block.", {
             {"channel", "The channel."},
             {"seconds",
-                "Time since the crash. Without a crash, the time since the previous block was "
-                "committed."}}},
+                "Time since the crash. If the leader changed without a crash, the field gives the "
+                "time since the previous block was committed."}}},
         {"failed",
-            "Written at the end of a round, once for each code and error message with which "
-            "transactions failed. Error messages that differ only in names and numbers share a "
-            "row. The column node names the first client with that failure.", {
+            "Transactions of a workload round failed. The event is written at the end of the "
+            "round, once for each combination of result code and error message. Error messages "
+            "that differ only in names and numbers are counted in the same row. The column node "
+            "names the first client with that failure.", {
             {"round", "Label of the round."},
             {"count", "Number of transactions."},
-            {"code", "Their code, as in transactions.csv."},
-            {"cause", "The first of their error messages. Empty if there is none."}}},
+            {"code", "Result code of the failed transactions, as in transactions.csv."},
+            {"cause",
+                "Error message of the first of these transactions. Empty if there is no "
+                "message."}}},
         {"refused", "A peer refused a proposal or a block.", {
             {"channel", "The channel. Empty if the proposal names no channel."},
             {"cause", "The reason."}}},
         {"rejected",
-            "A peer marked a transaction invalid. Read conflicts are in conflicts.csv instead.", {
+            "A peer marked a transaction invalid. Read conflicts do not produce this event; "
+            "conflicts.csv lists them.", {
             {"channel", "The channel."},
             {"code", "The TxValidationCode."}}},
         {"private-data-late",
@@ -408,9 +440,10 @@ DescribeFabric()
             {"count", "Number of write sets."}}},
         {"forked",
             "A peer committed a block that differs from the one that the orderers agreed on. If "
-            "the orderers disagree, the first orderer that has the block is the reference.", {
+            "the orderers themselves have different versions of the block, the peer's block is "
+            "compared with that of the first orderer that has one.", {
             {"channel", "The channel."}}},
-        {"compromise", "A compromised orderer started to lie."},
+        {"compromise", "A compromised orderer started to behave maliciously."},
         {"compromise-ended", "The compromised orderer behaves correctly again."},
         {"forge-endorsement", "The client started to forge endorsements."},
         {"forge-endorsement-ended", "The client stopped forging endorsements."},
@@ -423,24 +456,32 @@ DescribeFabric()
             "retries.", {
             {"channel", "The channel."},
             {"cause", "The error message."}}},
-        {"add-consenter", "The administrator was asked to add this orderer."},
-        {"add-consenter-refused", "Adding this orderer was refused on a channel.", {
+        {"add-consenter",
+            "The simulated administrator was asked to add this orderer to the channels' "
+            "consenters."},
+        {"add-consenter-refused",
+            "The configuration update that adds this orderer to a channel's consenters was "
+            "refused.", {
             {"channel", "The channel."},
             {"cause", "The error message."}}},
         {"consenter-added",
             "The orderer was added to a channel's consenters. The event is written when the "
             "administrator notices the change, up to 1 s later.", {
             {"channel", "The channel."},
-            {"count", "Number of consenters now."}}},
-        {"remove-consenter", "The administrator was asked to remove this orderer."},
-        {"remove-consenter-refused", "Removing this orderer was refused on a channel.", {
+            {"count", "Number of consenters after the change."}}},
+        {"remove-consenter",
+            "The simulated administrator was asked to remove this orderer from the channels' "
+            "consenters."},
+        {"remove-consenter-refused",
+            "The configuration update that removes this orderer from a channel's consenters was "
+            "refused.", {
             {"channel", "The channel."},
             {"cause", "The error message."}}},
         {"consenter-removed",
             "The orderer was removed from a channel's consenters. The event is written when the "
             "administrator notices the change, up to 1 s later.", {
             {"channel", "The channel."},
-            {"count", "Number of consenters now."}}},
+            {"count", "Number of consenters after the change."}}},
     };
     // clang-format on
     section.tables = {TransactionRow::Describe(),
@@ -471,37 +512,41 @@ TransactionRow::Describe()
     // clang-format off
     static const auto table = DescribeTable("transactions", ResultTable::Join::APPEND,
         "One row per transaction or query of a simulated client, in order of completion. A time "
-        "is empty if the transaction did not reach that stage. For a retried transaction, "
-        "submit_s and latency_s cover all attempts, and the other columns describe the last "
-        "one.", {
+        "column is empty if the transaction did not reach the stage that the column records. For a "
+        "retried transaction, submit_s and latency_s cover all attempts, and the other columns "
+        "describe the last one.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("round", &Row::round, "",
-            "Label of the round. For a transaction outside the workload, the section that sent it: "
-            "platform, devices or keyVerification."),
+            "Label of the round. For a transaction that is not part of the workload, this column "
+            "names the scenario section whose node sent it: platform, devices or keyVerification."),
         Column("id", &Row::id, "", "Index of the transaction in the round, from 0."),
-        Column("client", &Row::client, "", "The sender."),
+        Column("client", &Row::client, "", "The client that sent the transaction."),
         Column("operation", &Row::operation, "", "The operation that the transaction calls."),
-        Column("kind", &Row::kind, "", "write (ordered) or read (evaluated by one peer)."),
+        Column("kind", &Row::kind, "",
+            "Kind of call: write (a transaction that is ordered) or read (a query that one peer "
+            "evaluates)."),
         Column("submit_s", &Row::submitted, "s", "When the client started the transaction."),
-        Column("endorsed_s", &Row::endorsed, "s", "When Endorse returned."),
+        Column("endorsed_s", &Row::endorsed, "s", "When the client's Endorse call returned."),
         Column("ordered_s", &Row::ordered, "s",
-            "When Submit was acknowledged. With Raft, the leader has the transaction, but can "
-            "still lose it. With BFT, a quorum of orderers has it."),
+            "When the client's Submit call was acknowledged. With Raft, the acknowledgement means "
+            "that the leader has received the transaction, which can still be lost. With BFT, it "
+            "means that a quorum of orderers has received the transaction."),
         Column("committed_s", &Row::committed, "s",
-            "When CommitStatus returned or, with fabric-network, the commit event arrived. That "
-            "event can arrive before Submit is acknowledged."),
+            "When the client's CommitStatus call returned or, with the SDK fabric-network, when "
+            "the commit event arrived. The commit event can arrive before Submit is acknowledged."),
         Column("end_s", &Row::ended, "s", "When the transaction ended."),
         Column("latency_s", &Row::latency, "s", "Time from submit_s to end_s."),
         Column("block", &Row::block, "",
             "Number of the transaction's block in its channel. Empty if committed_s is empty."),
         Column("code", &Row::code, "",
-            "VALID or another TxValidationCode for a write, OK for a read, or the gRPC status of "
-            "the call that failed."),
+            "Result code: VALID or another TxValidationCode for a write, OK for a read, or the "
+            "gRPC status of the call that failed."),
         Column("envelope_bytes", &Row::envelope, "B", "Size of the submitted transaction."),
         Column("proposal_bytes", &Row::proposal, "B", "Size of the signed proposal."),
         Column("response_bytes", &Row::response, "B", "Size of the chaincode's response."),
         Column("attempts", &Row::attempts, "",
-            "Number of attempts: 1, unless the workload sets conflictRetries."),
+            "Number of attempts, including the first. It can exceed 1 only if "
+            "workload.conflictRetries is set."),
         Column("attempt_s", &Row::lastAttempt, "s", "When the client started the last attempt."),
         Column("channel", &Row::channel, "", "Channel of the transaction."),
     });
@@ -515,26 +560,29 @@ UnconfirmedRow::Describe()
     using Row = UnconfirmedRow;
     // clang-format off
     static const auto table = DescribeTable("unconfirmed", ResultTable::Join::APPEND,
-        "One row per endorsed transaction whose client received no commit status, with what the "
-        "peers' ledgers contain at the end of the run. The table is written if the scenario has "
-        "faults, or if such a transaction failed before the run ended.", {
+        "One row per endorsed transaction whose client received no commit status. Each row says "
+        "whether the transaction is in the peers' ledgers at the end of the run. The table is "
+        "written if the scenario has faults, or if such a transaction failed before the run "
+        "ended.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("round", &Row::round, "", "Label of the round, as in transactions.csv."),
         Column("id", &Row::id, "", "Index of the transaction in the round, from 0."),
-        Column("client", &Row::client, "", "The sender."),
+        Column("client", &Row::client, "", "The client that sent the transaction."),
         Column("channel", &Row::channel, "", "Channel of the transaction."),
-        Column("endorsed_s", &Row::endorsed, "s", "When Endorse returned."),
+        Column("endorsed_s", &Row::endorsed, "s", "When the client's Endorse call returned."),
         Column("ordered_s", &Row::ordered, "s",
-            "When Submit was acknowledged. Empty if it was not."),
+            "When the client's Submit call was acknowledged. Empty if the call was never "
+            "acknowledged."),
         Column("end_s", &Row::ended, "s", "When the client stopped waiting."),
         Column("code", &Row::code, "", "The gRPC status that the client received."),
         Column("outcome", &Row::outcome, "",
-            "committed: a peer has the transaction. Otherwise pending (the client was still "
-            "waiting when the run ended), lost (Submit was acknowledged) or refused (Submit "
-            "failed)."),
-        Column("block", &Row::block, "", "Number of its block. Empty unless it was committed."),
+            "What happened to the transaction: committed if it is in a peer's ledger. Otherwise "
+            "the outcome is pending (the client was still waiting when the run ended), lost "
+            "(Submit was acknowledged) or refused (Submit failed)."),
+        Column("block", &Row::block, "",
+            "Number of the transaction's block. Empty unless the transaction was committed."),
         Column("validation", &Row::validation, "",
-            "Its TxValidationCode. Empty unless it was committed."),
+            "The transaction's TxValidationCode. Empty unless the transaction was committed."),
     });
     // clang-format on
     return table;
@@ -546,19 +594,22 @@ BlockRow::Describe()
     using Row = BlockRow;
     // clang-format off
     static const auto table = DescribeTable("blocks", ResultTable::Join::APPEND,
-        "One row per block, in order of channel and number. A time is empty if the block did "
-        "not reach that stage.", {
+        "One row per block, in order of channel and number. A time column is empty if the block "
+        "did not reach the stage that the column records.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("channel", &Row::channel, "", "Channel of the block."),
         Column("number", &Row::number, "", "Block number; block 0 is the channel configuration."),
         Column("reason", &Row::reason, "",
-            "Why the block was cut: count, bytes, timeout, oversize or config."),
+            "Why the block was cut: count (it reached MaxMessageCount), bytes (it reached its size "
+            "limit), timeout (the batch timeout expired), oversize (a transaction exceeded "
+            "PreferredMaxBytes) or config (a configuration update)."),
         Column("transactions", &Row::transactions, "",
-            "Number of transactions, including invalid ones and those of real programs."),
+            "Number of transactions in the block, including invalid ones and those sent by real "
+            "programs through iot-ledger serve."),
         Column("bytes", &Row::bytes, "B", "Size of the block at a peer."),
         Column("cut_s", &Row::cut, "s", "When the leading orderer cut the block."),
         Column("agreed_s", &Row::agreed, "s",
-            "When the first orderer knew that consensus was reached."),
+            "Earliest time at which any orderer knew that the block had reached consensus."),
         Column("first_commit_s", &Row::firstCommit, "s", "When the first peer had committed the "
                                                          "block."),
         Column("last_commit_s", &Row::lastCommit, "s", "When the last peer had committed "
@@ -584,8 +635,9 @@ QueryRow::Describe()
         Column("collection", &Row::collection, "",
             "The private data collection. Empty for the public state."),
         Column("function", &Row::function, "", "The function that the client called."),
-        Column("query", &Row::query, "", "The query's selector and sort order. Each value is "
-                                         "replaced by ?."),
+        Column("query", &Row::query, "",
+            "The query's selector and sort order. Each value in the selector is replaced by a "
+            "question mark."),
         Column("index", &Row::index, "",
             "Name of the index that CouchDB used. Empty if it used none."),
         Column("examined", &Row::examined, "", "Number of documents that CouchDB examined."),
@@ -606,25 +658,27 @@ ConflictRow::Describe()
         "One row per read conflict that was reported to a client. A retried transaction can have "
         "several rows.", {
         Column("run", &Row::run, "", "Number of the run."),
-        Column("time_s", &Row::time, "s", "When the client was notified."),
+        Column("time_s", &Row::time, "s", "When the client was notified of the conflict."),
         Column("round", &Row::round, "", "Round of the transaction, as in transactions.csv."),
         Column("id", &Row::id, "", "Index of the transaction, as in transactions.csv."),
         Column("attempt", &Row::attempt, "", "Number of the attempt, from 1."),
-        Column("client", &Row::client, "", "The sender."),
+        Column("client", &Row::client, "", "The client that sent the transaction."),
         Column("operation", &Row::operation, "", "The operation that the transaction calls."),
         Column("channel", &Row::channel, "", "Channel of the transaction."),
         Column("block", &Row::block, "", "Number of the block that contains this attempt."),
         Column("code", &Row::code, "",
-            "MVCC_READ_CONFLICT for a key, PHANTOM_READ_CONFLICT for a range."),
+            "Validation code: MVCC_READ_CONFLICT for a conflict on a single key, or "
+            "PHANTOM_READ_CONFLICT for a conflict in a range query."),
         Column("key", &Row::key, "",
-            "The key that was read, or the start of the range. A backslash and unprintable bytes "
-            "are written as \\xNN; \\x01 precedes all keys."),
+            "The key that was read, or the start key of the range query. A backslash and "
+            "unprintable bytes are written as \\xNN; \\x01 as a start key means that the range "
+            "begins before all keys."),
         Column("range_end", &Row::rangeEnd, "",
-            "End of the range, or the last key fetched if the chaincode stopped reading early. "
-            "Empty for a key and for an unbounded range."),
+            "End key of the range query, or the last key fetched if the chaincode stopped reading "
+            "early. Empty for a conflict on a single key, and for a range without an end."),
         Column("changed_in", &Row::changedIn, "",
-            "Where the conflicting write was: same-block if the read was still valid at the start "
-            "of the block, otherwise earlier-block."),
+            "Which block contains the conflicting write: same-block if the value read was still "
+            "current at the start of the transaction's own block, otherwise earlier-block."),
         Column("collection", &Row::collection, "",
             "Private data collection of the key. Empty for the public state. Blocks contain only "
             "the hash of a key in a collection, but the column key shows the key itself if any "
@@ -643,16 +697,19 @@ DisagreementRow::Describe()
         "One row per endorser that disagreed: its result differs from the result of the first peer "
         "that executed the same proposal.", {
         Column("run", &Row::run, "", "Number of the run."),
-        Column("time_s", &Row::time, "s", "When other_peer finished executing the proposal."),
+        Column("time_s", &Row::time, "s",
+            "When the disagreeing peer (the column other_peer) finished executing the proposal."),
         Column("round", &Row::round, "",
-            "Round of the transaction, as in transactions.csv. This and the next five columns "
-            "are empty for a real program's transaction."),
+            "Round of the transaction, as in transactions.csv. The columns round, id, attempt, "
+            "client, operation and code are empty if a real program sent the transaction through "
+            "iot-ledger serve."),
         Column("id", &Row::id, "", "Index of the transaction, as in transactions.csv."),
         Column("attempt", &Row::attempt, "", "Number of the attempt, from 1."),
-        Column("client", &Row::client, "", "The sender."),
+        Column("client", &Row::client, "", "The client that sent the transaction."),
         Column("operation", &Row::operation, "", "The operation that the transaction calls."),
         Column("code", &Row::code, "",
-            "How the attempt ended. The code can be VALID if enough other peers agreed."),
+            "Result code of the attempt, as in transactions.csv. Despite the disagreement, the "
+            "code can be VALID if enough other endorsers agreed."),
         Column("transaction", &Row::transaction, "", "The transaction ID."),
         Column("channel", &Row::channel, "", "Channel of the transaction."),
         Column("chaincode", &Row::chaincode, "", "The chaincode that was called."),
@@ -663,18 +720,20 @@ DisagreementRow::Describe()
             "that both read. private-data: one peer lacks a private value. unknown: the chaincode "
             "read data that is not in the read set, so the peers may have read different values."),
         Column("difference", &Row::difference, "",
-            "The first part of the results that differs, in this order: read-version, "
-            "range-results, status, written-value or private-hash, written-keys, key-policy, "
-            "read-keys, range-bounds, event, response, chaincode-version, other."),
+            "Kind of the first difference between the two endorsers' results. The kinds are "
+            "checked in this order: read-version, range-results, status, written-value or "
+            "private-hash, written-keys, key-policy, read-keys, range-bounds, event, response, "
+            "chaincode-version, other."),
         Column("namespace", &Row::owner, "",
             "The chaincode that owns the key. Empty if the difference is in a status, an event or "
             "a response."),
         Column("collection", &Row::collection, "",
             "The key's private data collection. Empty for the public state."),
         Column("key", &Row::key, "",
-            "The key, the start of the range or the name of the event, escaped as in conflicts.csv "
-            "and clipped to 200 bytes. A key in a private data collection appears as its hash, "
-            "unless it is an argument of the call."),
+            "Where the results differ: the key, the start key of the range query, or the name of "
+            "the chaincode event. The text is escaped as in conflicts.csv and clipped to 200 "
+            "bytes. A key in a private data collection appears as its hash, unless it is an "
+            "argument of the call."),
         Column("peer", &Row::peer, "", "The peer that executed the proposal first."),
         Column("height", &Row::height, "", "Number of blocks in the first peer's ledger when it "
                                            "executed the proposal."),
@@ -685,7 +744,9 @@ DisagreementRow::Describe()
         Column("other_peer", &Row::otherPeer, "", "The peer whose result differs."),
         Column("other_height", &Row::otherHeight, "",
             "Number of blocks in the other peer's ledger."),
-        Column("other_value", &Row::otherValue, "", "The corresponding value on other_peer."),
+        Column("other_value", &Row::otherValue, "",
+            "What the disagreeing peer (the column other_peer) has in place of the content of the "
+            "column value."),
         Column("differences", &Row::differences, "",
             "Total number of differences between the two results."),
     });

@@ -29,15 +29,16 @@ LedgerCourse::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<LedgerCourse>()
             .AddAttribute("SettleTime",
-                          "The run pauses this long twice during startup. The first pause lets the "
-                          "channels start before the chaincode is defined. The second lets the "
-                          "peers become idle before the workload begins.",
+                          "Length of each of the two pauses during the ledger's startup. The first "
+                          "pause lets the channels start before the chaincode is defined. The "
+                          "second pause lets the peers become idle before the workload begins.",
                           TimeValue(Seconds(5)),
                           MakeTimeAccessor(&LedgerCourse::m_settleTime),
                           MakeTimeChecker(Time()))
             .AddAttribute("RetryInterval",
-                          "Interval at which startup steps are retried, and at which the run polls "
-                          "the peers while it waits for them.",
+                          "Interval at which failed steps of the ledger's startup are retried. The "
+                          "simulator also polls the peers at this interval while it waits for "
+                          "them.",
                           TimeValue(MilliSeconds(500)),
                           MakeTimeAccessor(&LedgerCourse::m_retryInterval),
                           MakeTimeChecker(MilliSeconds(1)))

@@ -74,26 +74,26 @@ KeyExperiment::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<KeyExperiment>()
             .AddAttribute("Devices",
-                          "Number of devices.",
+                          "Number of devices that take part in key verification.",
                           UintegerValue(3),
                           MakeUintegerAccessor(&KeyExperiment::m_count),
                           MakeUintegerChecker<uint32_t>(MIN_DEVICES, MAX_DEVICES))
             .AddAttribute("Payload",
                           "Size of the data sent in each round [B]. Default: 1 MB, as in section "
-                          "5.1 B of the key verification paper.",
+                          "5.1 B of Hsu and Lu (WACV workshops 2024).",
                           UintegerValue(1048576),
                           MakeUintegerAccessor(&KeyExperiment::m_payload),
                           // An MQTT packet holds at most 268,435,455 B (MQTT 3.1.1, 2.2.3).
                           MakeUintegerChecker<uint64_t>(1, 268000000))
             .AddAttribute("Rounds",
-                          "Number of rounds. In each round, one device verifies a key and sends "
-                          "data.",
+                          "Number of rounds. In each round, one device verifies the recipient's "
+                          "public key and then sends data encrypted with that key.",
                           UintegerValue(20),
                           MakeUintegerAccessor(&KeyExperiment::m_rounds),
                           MakeUintegerChecker<uint32_t>(0, 1'000'000))
             .AddAttribute("VerificationTimeout",
                           "Timeout for a sender to receive the answers of all devices that it has "
-                          "asked.",
+                          "asked to confirm a public key.",
                           TimeValue(Seconds(30)),
                           MakeTimeAccessor(&KeyExperiment::m_verificationTimeout),
                           MakeTimeChecker(NanoSeconds(1)))
@@ -105,9 +105,9 @@ KeyExperiment::GetTypeId()
                           MakeTimeChecker(MilliSeconds(1)))
             .AddAttribute("Freshness",
                           "Replay protection: the maximum age of data when it arrives. The data "
-                          "carries a timestamp and a nonce, and recipients refuse older or "
-                          "duplicate data. 0s: no timestamp or nonce, as in the key verification "
-                          "paper.",
+                          "carries a timestamp and a nonce, and recipients refuse duplicates and "
+                          "data that exceeds this age. 0s: the data carries no timestamp or nonce, "
+                          "as in Hsu and Lu (WACV workshops 2024).",
                           TimeValue(Time()),
                           MakeTimeAccessor(&KeyExperiment::m_freshness),
                           MakeTimeChecker(Time()))
@@ -118,23 +118,25 @@ KeyExperiment::GetTypeId()
                           MakeTimeAccessor(&KeyExperiment::m_startSpread),
                           MakeTimeChecker(Time()))
             .AddAttribute("Registration",
-                          "How devices register their keys. together: each device registers as "
-                          "soon as it has connected. sequential: they register one after another, "
-                          "once all have connected. provisioned: all keys are installed in "
-                          "advance.",
+                          "How devices register their public keys with the broker. together: each "
+                          "device registers as soon as it has connected. sequential: the devices "
+                          "register one after another, once all have connected. provisioned: all "
+                          "keys are installed in advance.",
                           StringValue("together"),
                           MakeStringAccessor(&KeyExperiment::m_registration),
                           MakeStringChecker())
             .AddAttribute(
                 "DataSendEnds",
-                "When a datasend operation ends. recipient: when the recipient has decrypted the "
-                "data. everyone: when all devices have tried to decrypt it.",
+                "When the sending of encrypted data (the operation datasend) counts as complete. "
+                "recipient: when the recipient has decrypted the data. everyone: when every device "
+                "has tried to decrypt the data, which the protocol mtp delivers to all devices.",
                 StringValue("recipient"),
                 MakeStringAccessor(&KeyExperiment::m_dataSendEnds),
                 MakeStringChecker())
             .AddAttribute("KeyType",
-                          "Key algorithm of devices and topics: rsa, or the post-quantum "
-                          "ml-kem-512, ml-kem-768 or ml-kem-1024.",
+                          "Algorithm of the key pairs that devices and topics use in key "
+                          "verification: rsa, or the post-quantum ml-kem-512, ml-kem-768 or "
+                          "ml-kem-1024.",
                           StringValue("rsa"),
                           MakeStringAccessor(&KeyExperiment::m_keyType),
                           MakeStringChecker())
@@ -144,16 +146,17 @@ KeyExperiment::GetTypeId()
                           MakeUintegerAccessor(&KeyExperiment::m_rsaBits),
                           MakeUintegerChecker<uint32_t>(512, 4096))
             .AddAttribute("Aes",
-                          "Cipher that encrypts the data: aes-128-gcm, aes-256-gcm, aes-128-cbc or "
-                          "aes-256-cbc.",
+                          "Cipher that encrypts the data which devices send after key "
+                          "verification: aes-128-gcm, aes-256-gcm, aes-128-cbc or aes-256-cbc.",
                           StringValue("aes-256-gcm"),
                           MakeStringAccessor(&KeyExperiment::m_aes),
                           MakeStringChecker())
             .AddAttribute("Qos",
                           "MQTT quality of service (QoS) of the devices' messages. This key is "
-                          "also the default QoS of device programs and of the clients in the "
-                          "section traffic. A client in that section uses a persistent session at "
-                          "QoS 1 and 2, and a clean session at QoS 0.",
+                          "also the default QoS of device programs, and of the publishers and "
+                          "subscribers in the scenario's traffic section. A client in the traffic "
+                          "section uses a persistent session at QoS 1 and 2, and a clean session "
+                          "at QoS 0.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&KeyExperiment::m_qos),
                           MakeUintegerChecker<uint8_t>(0, 2));

@@ -25,7 +25,13 @@ DescribeKeyVerification()
     const KeyCondition delayed{"keyVerification.scheduling.delayProbability", "0", true};
     // clang-format off
     section.keys = {
-        Own("keyVerification.protocol", Form::CHOICE, "mtp", "Key verification protocol.")
+        Own("keyVerification.protocol", Form::CHOICE, "mtp",
+            "Protocol with which devices verify a public key before they encrypt data with it. "
+            "With mtp (Message on Transmission Protocol), each device has a key and receives data "
+            "directly. With sscp (Subject-Specific Communication Protocol), each topic has a key, "
+            "and data goes to the topic's subscribers. Source: Hsu and Lu, 'Designing a secure and "
+            "scalable service model using blockchain and MQTT for IoT devices', WACV workshops "
+            "2024.")
             .WithChoices({"mtp", "sscp"}),
         Attribute("keyVerification.devices", "MtpExperiment", "Devices"),
         Attribute("keyVerification.payload", "MtpExperiment", "Payload").InBytes(),
@@ -50,7 +56,8 @@ DescribeKeyVerification()
         Attribute("keyVerification.protectTopicKey", "SscpRegistry", "ProtectTopicKey")
             .OnlyWith({sscp}),
         Own("keyVerification.verification.type", Form::CHOICE, "broadcast",
-            "Strategy with which a sender verifies a key. Short form: `verification: quorum`.")
+            "Strategy with which a sender verifies its copy of the recipient's public key. Short "
+            "form: `verification: quorum`.")
             .WithChoices({"broadcast", "quorum", "cached", "digest", "ledger", "none"})
             .OrOwn(OWN_VERIFICATIONS.kind),
         OwnParameters("keyVerification.verification.parameters", "the strategy plug-in"),
@@ -60,27 +67,29 @@ DescribeKeyVerification()
         Attribute("keyVerification.verification.timeToLive", "CachedVerification", "TimeToLive")
             .OnlyWith({cached}),
         Own("keyVerification.verification.underlying", Form::CHOICE, "broadcast",
-            "With the type cached: the strategy that verifies a key on a cache miss.")
+            "For the strategy cached: the strategy that verifies a key on a cache miss.")
             .WithChoices({"broadcast", "quorum", "digest", "ledger"}).OnlyWith({cached})
             .OrOwn(OWN_VERIFICATIONS.kind),
         Structure("keyVerification.pairs", Shape::OWN, "a list of pairs",
-            "Pairs of sender and recipient. Each round uses the next pair. With sscp, each pair is "
-            "a sender and a topic. Default: random pairs."),
+            "List of pairs, each with a sending device and its recipient. Each round uses the next "
+            "pair in the list. With the protocol sscp, each pair is a sender and a topic. Default: "
+            "random pairs."),
         Structure("keyVerification.topics", Shape::LIST,
             "a list of topics such as [{ name: A, subscribers: [1, 2] }], or count and "
             "subscribersPerTopic",
-            "Topics for the protocol sscp: either a list, or a map with count and "
-            "subscribersPerTopic.")
+            "Topics for the protocol sscp: either a list of topics, or a map with the fields count "
+            "and subscribersPerTopic.")
             .OnlyWith({sscp}),
         Own("keyVerification.topics[].name", Form::TEXT, "", "Name of the topic.").Required(),
         Structure("keyVerification.topics[].subscribers", Shape::TEXTS,
-            "a list of devices' numbers", "Numbers of the devices that subscribe to the topic."),
+            "a list of devices' numbers",
+                "Devices that subscribe to the topic, as a list of device numbers such as [1, 2]."),
         Own("keyVerification.topics.count", Form::COUNT, "",
             "Number of topics, named T1, T2 …").UpTo(10'000) // a key pair each
             .Required(),
         Own("keyVerification.topics.subscribersPerTopic", Form::TEXT, "",
-            "Number of devices that subscribe to each topic, or all. The devices are chosen at "
-            "random."),
+            "Number of devices that subscribe to each topic, or the word all for every device. The "
+            "devices are chosen at random."),
         Attribute("crypto.keyType", "MtpExperiment", "KeyType").WithChoices({"rsa", "ml-kem-512",
             "ml-kem-768", "ml-kem-1024"}),
         Attribute("crypto.rsaBits", "MtpExperiment", "RsaBits").OnlyWith({rsa}),
@@ -89,45 +98,51 @@ DescribeKeyVerification()
         Attribute("crypto.aes", "MtpExperiment", "Aes").WithChoices({"aes-128-gcm", "aes-256-gcm",
             "aes-128-cbc", "aes-256-cbc"}),
         Own("faults[].device", Form::COUNT, "",
-            "Number of the device whose copy of a key is altered (tamper-key)."),
+            "For a tamper-key fault: the device whose stored copy of a public key is altered, "
+            "given by its number."),
         Own("faults[].target", Form::COUNT, "",
-            "With tamper-key: the number of the device that owns the altered key. With a "
-            "compromised broker: the number of the device whose key the broker falsifies (default: "
-            "all devices)."),
+            "For a tamper-key fault: the device that owns the altered key, given by its number. "
+            "For a compromised broker: the device whose public key the broker falsifies, given by "
+            "its number (default: all devices)."),
         Own("faults[].topic", Form::TEXT, "",
-            "Alternative to target with sscp: the name of the topic whose key is altered."),
+            "For a tamper-key fault with the protocol sscp: the name of the topic whose key is "
+            "altered. Use this field instead of faults[].target."),
         Own("faults[].replacement", Form::CHOICE, "none",
-            "What replaces the device's copy of the key (tamper-key). none: the value None, which "
-            "cannot be used for encryption. attacker: the attacker's key.")
+            "What a tamper-key fault puts in place of the device's copy of the key. none: an "
+            "invalid key (the value None), which cannot be used for encryption. attacker: the "
+            "attacker's public key.")
             .WithChoices({"none", "attacker"}),
         Own("faults[].devices", Form::TEXT, "",
-            "With compromise: how many devices always answer Check (the key matches), as a number "
-            "(12) or a percentage (30%). With sybil: the number of fake devices."),
+            "For a compromise fault: how many devices are compromised, as a number (12) or a "
+            "percentage (30%). A compromised device confirms every key that it is asked to verify "
+            "(it answers Check). For a sybil fault: the number of fake devices."),
         Own("faults[].broker", Form::FLAG, "false",
-            "With compromise: whether the broker distributes the attacker's key instead of a "
-            "device's key."),
+            "For a compromise fault: whether the broker is compromised. A compromised broker "
+            "distributes the attacker's public key in place of a device's public key."),
         Structure("faults[].victims", Shape::TEXTS, "a list of numbers of devices",
-            "Numbers of the devices to which a compromised broker sends the false key. Default: "
-            "all."),
+            "Devices to which a compromised broker sends the false key, as a list of device "
+            "numbers. Default: all devices."),
         Own("faults[].forgeAnswers", Form::FLAG, "false",
-            "Whether a compromised broker also forges the devices' answers, as Check (the key "
-            "matches)."),
+            "Whether a compromised broker also forges the devices' answers to verification "
+            "requests, so that they confirm the key (the answer Check)."),
         Own("faults[].message", Form::CHOICE, "data",
-            "With replay: the type of message that the attacker records and resends (data, answer "
-            "or register). With flood: whether the attacker sends data that nobody can decrypt "
-            "(data) or opens "
-            "connections (connect).").WithChoices({"data", "answer", "register", "connect"}),
+            "For a replay fault: the type of message that the attacker records and resends (data, "
+            "answer or register). For a flood fault: whether the attacker sends data that nobody "
+            "can decrypt (data) or opens connections "
+            "(connect).").WithChoices({"data", "answer", "register", "connect"}),
         Own("faults[].after", Form::TIME, "100ms",
-            "With replay: the delay between recording a message and resending it. With "
-            "replay-token: the delay between reading a viewer's token from the ledger and using "
-            "it."),
+            "For a replay fault: the delay between recording a message and resending it. For a "
+            "replay-token fault: the delay between reading a video viewer's access token from the "
+            "ledger and using the token."),
         Own("faults[].answer", Form::CHOICE, "check",
-            "Answer that fake devices give to every verification request (sybil): check (the key "
-            "matches) or error (it differs).")
+            "For a sybil fault: the answer that the fake devices give to every key verification "
+            "request, either check (the key matches) or error (the key differs).")
             .WithChoices({"check", "error"}),
         Own("faults[].rate", Form::COUNT, "100",
-            "Number of messages or connections per second (flood).").UpTo(1'000'000),
-        Own("faults[].payload", Form::SIZE, "1KB", "Size of the data in a message (flood).")
+            "For a flood fault: the number of messages that the attacker sends, or of connections "
+            "that it opens, per second.").UpTo(1'000'000),
+        Own("faults[].payload", Form::SIZE, "1KB",
+            "For a flood fault: the size of the data in each of the attacker's messages.")
             .UpTo(268'000'000), // as KeyExperiment's Payload
     };
     section.roles = {
@@ -135,18 +150,19 @@ DescribeKeyVerification()
     };
     section.faults = {
         {"tamper-key", Target::NO_NODE, "", {"device", "target", "topic", "replacement"},
-            "A device's copy of a public key is replaced."},
+            "An attacker replaces the copy of a public key that one device stores."},
         {"compromise", Target::NO_NODE, "", {"broker", "devices"},
-            "Some devices answer Check (the key matches) to every verification request, even if "
-            "their copy of the key differs.", true, {"broker", "false"}},
+            "Compromised devices confirm every key that they are asked to verify (they answer "
+            "Check), even if their own copy of the key differs.", true, {"broker", "false"}},
         {"compromise", Target::NO_NODE, "", {"broker", "target", "victims", "forgeAnswers"},
-            "With broker: true, the broker distributes the attacker's key instead of a device's "
-            "key.", true,
+            "If the field broker is true, the broker distributes the attacker's public key in "
+            "place of a device's public key.", true,
             {"broker", "true"}},
         {"replay", Target::NO_NODE, "", {"until", "message", "after"},
             "An attacker records messages and resends them.", true},
         {"sybil", Target::NO_NODE, "", {"devices", "answer"},
-            "An attacker registers fake devices.", true},
+            "An attacker registers fake devices, which then answer key verification "
+            "requests.", true},
         {"flood", Target::NO_NODE, "", {"until", "message", "rate", "payload"},
             "An attacker sends data or opens connections at a high rate (denial of "
             "service).", true},
@@ -154,27 +170,39 @@ DescribeKeyVerification()
             "An attacker connects with a revoked certificate.", true},
     };
     section.events = {
-        {"tamper-key", "The device's copy of a key was replaced."},
-        {"compromise", "A device or the broker started to lie about keys."},
-        {"key-mismatch", "A verification found a different key."},
-        {"answer-missing", "A device did not answer a verification in time."},
+        {"tamper-key", "An attacker replaced the device's stored copy of a public key."},
+        {"compromise",
+            "A compromised device started to confirm false keys, or a compromised broker started "
+            "to distribute them."},
+        {"key-mismatch",
+            "A key verification found that the sender's copy of a public key differs from another "
+            "copy."},
+        {"answer-missing",
+            "A device did not answer a key verification request before the timeout."},
         {"undeliverable",
             "Data could not be sent or did not arrive, or a device tried to subscribe to an "
             "unknown topic."},
         {"tampered-send-caught",
-            "The device tried to send with a false copy of a key. Verification failed, and "
-            "nothing was sent."},
-        {"tampered-send-missed", "The device sent data with a false copy of a key."},
+            "The device was about to encrypt data with a false copy of the recipient's public key. "
+            "Key verification failed, so the data was not sent."},
+        {"tampered-send-missed",
+            "The device sent data that it had encrypted with a false copy of the recipient's "
+            "public key."},
         {"eavesdropped", "The attacker decrypted data."},
-        {"request-refused", "The broker refused an SSCP request of this client.", {
+        {"request-refused",
+            "The broker refused this client's request in the topic key protocol SSCP.", {
             {"cause", "The reason."}}},
         {"replay-accepted", "The node accepted a replayed message."},
-        {"replay-refused", "The node refused a replayed message, or refused to admit "
-                           "the attacker."},
+        {"replay-refused",
+            "The node refused a replayed message, or refused the attacker's connection."},
         {"sybil-accepted", "The broker registered a fake device."},
-        {"sybil-refused", "The broker did not admit the attacker or a fake device."},
-        {"flood-accepted", "The broker accepted all messages of a flood."},
-        {"flood-refused", "The broker refused the attacker or messages of its flood."},
+        {"sybil-refused",
+            "The broker refused the connection of the attacker or of one of its fake devices."},
+        {"flood-accepted",
+            "The broker accepted all messages of a flood (denial-of-service) attack."},
+        {"flood-refused",
+            "The broker refused the connection of a flooding attacker, or refused messages that "
+            "the attacker sent."},
         {"revoked-certificate-accepted",
             "The broker admitted an attacker with a revoked certificate."},
         {"revoked-certificate-refused",
@@ -197,32 +225,39 @@ OperationRow::Describe()
     using Row = OperationRow;
     // clang-format off
     static const auto table = DescribeTable("operations", ResultTable::Join::APPEND,
-        "One row per key verification operation, and per result of an attack from a separate "
-        "attacker node. The five stages add up to the latency exactly: they are measured hop by "
-        "hop along the path that finished last.", {
+        "One row per operation of the key verification protocols, and one per accepted or refused "
+        "attempt of an attacker node. The five stages (keygen_s, crypto_s, network_s, broker_s and "
+        "device_s) add up to the latency exactly. The stages are measured along the operation's "
+        "critical path, which is the chain of messages that finished last.", {
         Column("run", &Row::run, "", "Number of the run."),
-        Column("protocol", &Row::protocol, "", "mtp or sscp."),
+        Column("protocol", &Row::protocol, "", "Key verification protocol: mtp or sscp."),
         Column("operation", &Row::operation, "",
-            "register, pubcheck, datasend, topic-register, topic-subscribe, topic-send, or the "
-            "type of an attack."),
+            "Type of the operation: register (a device registers its public key), pubcheck (a "
+            "sender verifies a key), datasend (a sender sends encrypted data), topic-register, "
+            "topic-subscribe, topic-send, or the type of an attack."),
         Column("id", &Row::id, "", "Number of the operation in order of start, from 1."),
         Column("source", &Row::source, "",
             "The device that started the operation, or the attacker."),
         Column("target", &Row::target, "",
-            "The device or topic that the operation concerns, or the word all. For an attack, the "
-            "victim."),
+            "The device or topic that the operation concerns, or the word all. For an attack, this "
+            "column names the victim."),
         Column("devices", &Row::devices, "",
-            "Number of devices that take part, including the source. For topic-register, the "
-            "number of devices that receive the broadcast."),
+            "Number of devices that take part, including the source. For the operation "
+            "topic-register, this column counts the devices to which the broker announces the "
+            "topic's key."),
         Column("start_s", &Row::start, "s", "When the operation started."),
-        Column("end_s", &Row::end, "s", "When it ended."),
+        Column("end_s", &Row::end, "s", "When the operation ended."),
         Column("latency_s", &Row::latency, "s", "Time from start_s to end_s; 0 for an attack."),
         Column("outcome", &Row::outcome, "",
-            "ok, mismatch, timeout or undeliverable. For an attack, accepted or refused."),
+            "How the operation ended: ok, mismatch (verification found a different key), timeout "
+            "or undeliverable (the data could not be sent or did not arrive). The outcome of an "
+            "attack is accepted or refused."),
         Column("keygen_s", &Row::keygen, "s",
-            "Part of the latency spent generating key pairs (with SSCP, also at the broker)."),
+            "Part of the latency spent generating key pairs (with the protocol SSCP, this includes "
+            "the broker's time)."),
         Column("crypto_s", &Row::crypto, "s",
-            "Part of the latency spent encrypting and decrypting (with SSCP, also at the broker)."),
+            "Part of the latency spent encrypting and decrypting (with the protocol SSCP, this "
+            "includes the broker's time)."),
         Column("network_s", &Row::network, "s",
             "Part of the latency spent in transit, including time queued in connections and time "
             "waiting for an answer that never arrives."),
@@ -230,13 +265,15 @@ OperationRow::Describe()
                                               "processing."),
         Column("device_s", &Row::device, "s",
             "Part of the latency spent in the devices' queues and other processing."),
-        Column("replies", &Row::replies, "", "Number of answers to a verification."),
+        Column("replies", &Row::replies, "",
+            "Number of answers that the sender received to its key verification request."),
         Column("mismatches", &Row::mismatches, "",
             "Number of answers that reported a different key, plus one if the sender's "
             "verification strategy found a difference itself."),
         Column("bytes", &Row::bytes, "B",
-            "Bytes of the operation's MQTT packets (or TLS records) to and from the broker. An "
-            "announcement of several keys counts toward the first key's registration."),
+            "Bytes of the operation's MQTT packets (or TLS records) to and from the broker. If the "
+            "broker announces several keys in one message, that message's bytes count toward the "
+            "registration of the first key."),
     });
     // clang-format on
     return table;
@@ -248,14 +285,14 @@ MessageRow::Describe()
     using Row = MessageRow;
     // clang-format off
     static const auto table = DescribeTable("messages", ResultTable::Join::APPEND,
-        "With --messages, one row per MQTT PUBLISH that carries an MTP or SSCP message from a "
-        "device to the broker, or from the broker to a device, in the order in which the "
-        "receivers read them.", {
+        "One row per MQTT PUBLISH of the key verification protocols MTP and SSCP, from a device to "
+        "the broker or from the broker to a device. The rows are in the order in which the "
+        "receivers read the messages. The table is written only with the option --messages.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("sent_s", &Row::sent, "s", "When the message was written to the connection."),
         Column("received_s", &Row::received, "s", "When the message had arrived completely."),
-        Column("from", &Row::from, "", "The sender."),
-        Column("to", &Row::to, "", "The receiver."),
+        Column("from", &Row::from, "", "The node that sent the message."),
+        Column("to", &Row::to, "", "The node that received the message."),
         Column("topic", &Row::topic, "", "MQTT topic."),
         Column("message", &Row::message, "",
             "Type of the message, such as register, keys or verify. SSCP's message types begin "
@@ -264,8 +301,9 @@ MessageRow::Describe()
             "ID of an exchange, which is a key verification and the data sent after it: device1#2 "
             "is the second exchange of device 1."),
         Column("detail", &Row::detail, "",
-            "Depends on the message type: the key's owner, the topic, the recipient of data, or "
-            "the responding device and its answer (Check or Error)."),
+            "What the message concerns, depending on its type: the key's owner, the topic, the "
+            "recipient of data, or the responding device and its answer. The answer is Check (the "
+            "key matches) or Error (the key differs)."),
         Column("bytes", &Row::bytes, "B", "Size of the MQTT packet."),
     });
     // clang-format on

@@ -25,12 +25,12 @@ DescribeMqtt()
     section.keys = {
         Own("mqtt.profile", Form::TEXT, "none",
             "Broker profile, which gives the broker's processing costs: the name of a measured "
-            "profile (mosquitto), or a file. With none, mqtt.packetCost and the other cost keys "
-            "apply.")
+            "profile (mosquitto), or a file. With the value none, the costs come from "
+            "mqtt.packetCost and the other cost keys in the mqtt section.")
             .As(Shape::PROFILE),
         Own("mqtt.bridgedBrokers", Form::COUNT, "0",
-            "Number of additional brokers, named broker1, broker2 … Each is bridged to the main "
-            "broker for all topics. Clients are assigned round-robin to the "
+            "Number of additional brokers, named broker1, broker2 … Each additional broker is "
+            "bridged to the main broker for all topics. Clients are assigned round-robin to the "
             "additional brokers.").FromZero()
             .UpTo(1000),
         Attribute("mqtt.packetCost", "MqttBroker", "PacketCost").OnlyWith({noProfile}),
@@ -52,11 +52,11 @@ DescribeMqtt()
         Attribute("mqtt.maxQueuedBytes", "MqttBroker", "MaxQueuedBytes").InBytes()
             .OnlyWith({acknowledged}),
         Own("mqtt.mosquitto", Form::CHOICE, "2.0.11",
-            "The mosquitto release that the broker emulates. Before 2.0.13, each acknowledgement "
-            "releases up to mqtt.maxInflightMessages more messages, regardless of how many are in "
-            "flight, and in-flight messages count toward the queue limit. Before 2.0.21, the "
-            "broker checks for keep-alive timeouts only every "
-            "6 s.").WithChoices({"2.0.11", "2.0.12", "2.0.13",
+            "The mosquitto release that the broker emulates. Before 2.0.13, the broker sends up to "
+            "mqtt.maxInflightMessages further queued messages after each acknowledgement, "
+            "regardless of how many are already in flight. In those releases, in-flight messages "
+            "also count toward the limit of a client's queue. Before 2.0.21, the broker checks for "
+            "keep-alive timeouts only every 6 s.").WithChoices({"2.0.11", "2.0.12", "2.0.13",
             "2.0.14", "2.0.15", "2.0.16", "2.0.17", "2.0.18", "2.0.19", "2.0.20", "2.0.21",
             "2.0.22"}),
         Attribute("mqtt.redispatchShared", "MqttBroker", "RedispatchShared"),
@@ -80,8 +80,9 @@ DescribeMqtt()
         Attribute("network.tls.lastingTicketKey", "TlsTransport", "LastingTicketKey")
             .OnlyWith({tls}).OnlyWith({{"network.tls.resumption", "true"}}),
         Own("results.handshakes", Form::FLAG, "false",
-            "Whether to write handshakes.csv. It has a row for each TLS handshake that a broker "
-            "completes, and for each client whose attempts are still failing when the run ends.")
+            "Whether to write handshakes.csv. That file has a row for each TLS handshake that a "
+            "broker completes, and for each client whose attempts are still failing when the run "
+            "ends.")
             .OnlyWith({tls}).NotSwept(),
     };
     section.roles = {
@@ -90,10 +91,10 @@ DescribeMqtt()
     section.events = {
         {"malformed",
             "A client violated the MQTT protocol, and the broker closed its connection.", {
-            {"peer", "The client. Empty if it has no identifier yet."},
+            {"peer", "The client. Empty if the client has no client identifier yet."},
             {"cause", "The violation."}}},
         {"refused", "An MQTT broker refused a client or its request.", {
-            {"peer", "The client. Empty if it has no identifier yet."},
+            {"peer", "The client. Empty if the client has no client identifier yet."},
             {"cause", "The reason."}}},
         {"message-dropped",
             "A broker or bridge dropped a message because its queue was full. The first ten drops "
@@ -105,8 +106,8 @@ DescribeMqtt()
                 "while disconnected."},
             {"count", "Number of messages."}}},
         {"backlog-overflow",
-            "At the end of the run: the broker's listen backlog was full, so it dropped "
-            "segments of clients that were connecting.", {
+            "The broker's listen backlog was full during the run, so TCP segments of connecting "
+            "clients were dropped. The event is written at the end of the run.", {
             {"count", "Number of segments dropped."}}},
     };
     // clang-format on
@@ -123,21 +124,23 @@ BalanceRow::Describe()
     using Row = BalanceRow;
     // clang-format off
     static const auto table = DescribeTable("balance", ResultTable::Join::ADD_COUNTS,
-        "One row per group of publishers, subscriber, outcome, cause and node. The table "
-        "accounts for every MQTT message of the run, once for each of its subscribers.", {
+        "Counts of MQTT messages, with one row per combination of publisher group, subscriber, "
+        "outcome, cause and node. Every message of the run is counted once for each of its "
+        "subscribers.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("group", &Row::group, "", "Group of the publishers, such as publisher or sensor."),
         Column("subscriber", &Row::subscriber, "",
             "Client identifier of the subscriber, or the filter of a shared subscription. Empty "
             "if there is no subscriber."),
         Column("outcome", &Row::outcome, "",
-            "ok, lost, in-flight (at the end of the run) or no-subscriber."),
+            "What happened to the messages: ok (delivered), lost, in-flight (still queued or in "
+            "transit at the end of the run) or no-subscriber (no client subscribes to the topic)."),
         Column("cause", &Row::cause, "",
-            "Why the messages were lost, or what blocks them if they are in flight. Otherwise "
-            "empty."),
+            "Why the messages were lost, or what blocks them if they are in flight. Empty if they "
+            "are neither lost nor blocked."),
         Column("node", &Row::node, "",
-            "The client on whose connection the messages were lost or are blocked. "
-            "Otherwise empty."),
+            "The client on whose connection the messages were lost or are blocked. Empty if they "
+            "are neither lost nor blocked."),
         Column("count", &Row::count, "", "Number of messages."),
     });
     // clang-format on
@@ -150,20 +153,21 @@ DeliveryRow::Describe()
     using Row = DeliveryRow;
     // clang-format off
     static const auto table = DescribeTable("deliveries", ResultTable::Join::APPEND,
-        "One row per message and subscriber, if the publisher or the subscriber is a programmed "
-        "device.", {
+        "One row per message and subscriber, if the publisher or the subscriber is a device that "
+        "runs your own program (see the key devices).", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("publisher", &Row::publisher, "", "Client identifier of the publisher."),
         Column("group", &Row::group, "", "Group of the publisher."),
         Column("subscriber", &Row::subscriber, "",
             "Client identifier of the subscriber, or the filter of a shared subscription."),
         Column("topic", &Row::topic, "", "Topic of the message."),
-        Column("sent_s", &Row::sent, "s", "When publish was called."),
+        Column("sent_s", &Row::sent, "s", "When the publisher called publish."),
         Column("latency_s", &Row::latency, "s",
             "Time from sent_s until the subscriber's client received the message. Empty unless "
             "the outcome is ok."),
-        Column("outcome", &Row::outcome, "", "As in balance.csv."),
-        Column("cause", &Row::cause, "", "As in balance.csv."),
+        Column("outcome", &Row::outcome, "",
+            "Same meaning as the column of this name in balance.csv."),
+        Column("cause", &Row::cause, "", "Same meaning as the column of this name in balance.csv."),
     });
     // clang-format on
     return table;

@@ -24,9 +24,9 @@ DescribeNetwork()
     // clang-format off
     section.keys = {
         Own("network.fidelity", Form::CHOICE, "packet",
-            "Level of network detail. packet (packet level) simulates every packet. message "
-            "(message level) simulates each message as one transfer, which is several "
-            "times faster.").WithChoices({"packet", "message"}),
+            "Level of detail of the network simulation. The value packet (packet level) simulates "
+            "every packet. The value message (message level) simulates each application message as "
+            "one transfer, which runs several times faster.").WithChoices({"packet", "message"}),
         Own("network.transport", Form::CHOICE, "tcp",
             "Transport protocol of the connections: plain TCP, or TLS over TCP.")
             .WithChoices({"tcp", "tls"}),
@@ -49,26 +49,28 @@ DescribeNetwork()
             .OnlyWith({{"network.topology.type", "tree"}}),
         Structure("network.topology.sites", Shape::LIST,
             "a list of sites such as [{ name: Berlin, nodes: [broker, peer*] }]",
-            "List of sites, each with a name and nodes (for the topology "
-            "type sites).").OnlyWith({sites}),
+            "List of sites (locations such as data centers), each with a name and nodes. The list "
+            "applies if network.topology.type is sites.").OnlyWith({sites}),
         Own("network.topology.sites[].name", Form::TEXT, "", "Name of the site.").Required(),
         Structure("network.topology.sites[].nodes", Shape::NODES, globs,
-            "Names, globs or roles of the nodes at the site. A node belongs to the first site that "
-            "matches.").Required(),
+            "Nodes at the site, given as names, wildcard patterns or roles (such as peer). A node "
+            "that matches several sites belongs to the first of them.").Required(),
         Structure("network.topology.delays", Shape::OWN,
             "a symmetric matrix of times, one row for each site, or one time for all pairs",
-            "One-way delays between the sites (for the topology type sites): one time for all "
-            "pairs of sites, or a symmetric matrix such as [[0ms, 10ms], "
-            "[10ms, 0ms]].").OrSingle(Form::TIME)
+            "One-way delays between the sites (for the topology type sites): a single delay for "
+            "all pairs of sites, or a symmetric matrix such as [[0ms, 10ms], [10ms, "
+            "0ms]].").OrSingle(Form::TIME)
             .OnlyWith({sites}),
         Own("network.link.profile", Form::TEXT, "",
-            "Link profile: wifi, 802.15.4, lte-m, nb-iot, lorawan-backhaul, a file, or none. Other "
-            "keys of network.link override the profile's values. network.link applies to every "
-            "node that does not use network.trunk: devices, but also peers, orderers, certificate "
-            "authorities and storage servers. Short form: `link: nb-iot`.")
+            "Link profile, which is a preset of link settings: wifi, 802.15.4, lte-m, nb-iot, "
+            "lorawan-backhaul, a profile file, or none (a wired link). Other keys of network.link "
+            "override the profile's values. The settings in network.link apply to devices, peers, "
+            "orderers, certificate authorities, storage servers and all other nodes, except those "
+            "whose links are configured by network.trunk. Short form: `link: nb-iot`.")
             .As(Shape::PROFILE).MayStandAlone(),
         Own("network.link.downRate", Form::RATE, "",
-            "Downlink data rate, toward the node. Default: the same as rate."),
+            "Downlink data rate, from the switch to the node. Default: the same as "
+            "network.link.rate."),
         Attribute("network.link.jitter", "Radio", "Jitter").Optional(),
         Attribute("network.link.duty", "Radio", "Duty").Optional(),
         Attribute("network.link.wakeTime", "Radio", "WakeTime").Optional(),
@@ -76,8 +78,9 @@ DescribeNetwork()
         Attribute("network.link.rate", "NetworkTopology", "LinkRate"),
         Attribute("network.link.delay", "NetworkTopology", "LinkDelay"),
         Own("network.link.delayCost", Form::TIME, "0s",
-            "CPU time per packet (at core speed 1) of a link delay emulator, which some testbeds "
-            "run on the node's own host. 0: no emulator."),
+            "CPU time that a delay emulator spends on each packet. Some testbeds create the link "
+            "delay with such a program, which runs on the node's own host. The time is given for "
+            "the reference CPU speed (hosts.*.speed = 1). 0: no emulator is simulated."),
         Attribute("network.link.loss", "NetworkTopology", "LinkLoss"),
         Attribute("network.link.queue", "NetworkTopology", "LinkQueue"),
         Attribute("network.trunk.rate", "NetworkTopology", "TrunkRate"),
@@ -96,14 +99,16 @@ DescribeNetwork()
             "a list of links such as [{ nodes: device*, profile: wifi }]",
             "Overrides the link settings of selected nodes. Later entries override earlier ones."),
         Structure("network.links[].nodes", Shape::NODES, globs,
-            "Names, globs or roles of the nodes. For a node of the section devices, the role is "
-            "its group's name.")
+            "Nodes to which these link settings apply, given as names, wildcard patterns or roles "
+            "(such as peer). The role of a device in the scenario's devices section is the name of "
+            "its group.")
             .Required(),
         Own("network.links[].profile", Form::TEXT, "",
             "Link profile, as in network.link.profile. The profile replaces all link settings of "
-            "these nodes. The value none selects a wired link.").As(Shape::PROFILE),
+            "the selected nodes. The value none selects a wired link.").As(Shape::PROFILE),
         Own("network.links[].downRate", Form::RATE, "",
-            "Downlink data rate, toward these nodes. Default: the same as rate."),
+            "Downlink data rate, from the switch to each of the selected nodes. Default: the same "
+            "as the link's uplink rate (network.links[].rate)."),
         Attribute("network.links[].jitter", "Radio", "Jitter").Optional(),
         Attribute("network.links[].duty", "Radio", "Duty").Optional(),
         Attribute("network.links[].wakeTime", "Radio", "WakeTime").Optional(),
@@ -112,49 +117,56 @@ DescribeNetwork()
         Attribute("network.links[].delay", "NetworkTopology", "LinkDelay").Optional(),
         Attribute("network.links[].loss", "NetworkTopology", "LinkLoss").Optional(),
         Own("network.links[].fidelity", Form::CHOICE, "",
-            "Overrides network.fidelity for these nodes. A connection is simulated at packet level "
-            "only if both of its ends have the fidelity packet.")
+            "Level of detail of the network simulation for the selected nodes; it overrides "
+            "network.fidelity. A connection is simulated packet by packet only if both of its ends "
+            "are set to packet.")
             .WithChoices({"packet", "message"}),
         Own("crypto.profile", Form::TEXT, "x86-server",
-            "Default crypto profile of the hosts, which gives the duration of each cryptographic "
-            "operation: the name of a bundled profile, or a file.")
+            "Crypto profile of all hosts that do not set their own: the name of a bundled profile, "
+            "or a file. A crypto profile lists the CPU time of each cryptographic operation on one "
+            "kind of machine.")
             .As(Shape::PROFILE),
         Attribute("crypto.execution", "Crypto", "Execution").WithChoices({"real", "modelled"}),
         Structure("hosts", Shape::NAMED, "a map of hosts by name",
             "Hosts (machines) that the nodes run on. An entry that is named after a role, such as "
             "device or broker, applies to all nodes with that role."),
         Structure("hosts.*.nodes", Shape::NODES, globs,
-            "Names or globs of the nodes on this host. A host that is named after a role, such as "
-            "broker, instead runs the nodes with that role.").Optional(),
+            "Nodes that run on this host, given as names or wildcard patterns. An entry of hosts "
+            "that is named after a role, such as broker, applies to the nodes with that role "
+            "instead.").Optional(),
         Own("hosts.*.profile", Form::TEXT, "",
-            "Crypto profile of the host. Default: crypto.profile.").As(Shape::PROFILE),
+            "Crypto profile of the host, which lists the CPU time of each cryptographic operation. "
+            "Default: crypto.profile.").As(Shape::PROFILE),
         Attribute("hosts.*.cores", "Host", "Cores"),
         Attribute("hosts.*.speed", "Host", "Speed"),
         Own("hosts.*.shared", Form::FLAG, "false",
-            "true: all nodes of this entry share one machine. false: each node has its "
-            "own machine."),
+            "Whether the nodes of this hosts entry share a machine. true: they all run on one "
+            "machine. false: each node has its own machine."),
         Own("hosts.*.scheduling", Form::CHOICE, "",
             "CPU scheduling policy. fifo: tasks run in order of arrival. fair: processes get equal "
-            "shares of the cores. The default is fifo. In a scenario with a ledger, it is fair for "
-            "the ledger's clients, peers and orderers, and for hosts that set the key nodes.")
+            "shares of the cores. The default is fifo, except in a scenario with a ledger. There "
+            "the default is fair for the hosts of the ledger's clients, peers and orderers, and "
+            "for hosts that list their nodes in hosts.*.nodes.")
             .WithChoices({"fifo", "fair"}),
         Structure("hosts.*.disk", Shape::MAP, "a map",
-            "The host's disk. Only the nodes of a ledger use it.").Optional(),
+            "The host's disk. Only the nodes of a Fabric network use the disk.").Optional(),
         Attribute("hosts.*.disk.syncLatency", "Disk", "SyncLatency").Optional(),
         Attribute("hosts.*.disk.syncCost", "Disk", "SyncCost").Optional(),
         Attribute("hosts.*.disk.writeBandwidth", "Disk", "WriteBandwidth").Optional(),
         Attribute("hosts.*.disk.readBandwidth", "Disk", "ReadBandwidth").Optional(),
         Structure("hosts.*.power", Shape::MAP, "a map",
-            "Power consumption of the host. These values override the host's profile.")
+            "Power consumption of the host. These values override the power values in the host's "
+            "crypto profile (hosts.*.profile).")
             .Optional(),
         Own("hosts.*.power.idle", Form::TEXT, "",
-            "Power when all cores are idle, such as 11mW (uW, mW, W, kW)."),
+            "Power that the host draws when all its cores are idle, such as 11mW. The units are "
+            "uW, mW, W and kW."),
         Own("hosts.*.power.busy", Form::TEXT, "",
-            "Power when all of the host's cores are busy. Default: each busy core adds the power "
-            "given in the host's profile."),
+            "Power that the host draws when all its cores are busy. Default: the idle power plus, "
+            "for each busy core, the power given in the host's crypto profile."),
         Structure("hosts.*.background", Shape::MAP, "a map",
-            "Constant background load of the host. It is added to the values in resources.csv, and "
-            "has no other effect.").Optional(),
+            "Constant background load of the host. This load is added to the resource usage "
+            "reported in resources.csv, and has no effect on the simulation.").Optional(),
         Own("hosts.*.background.memory", Form::SIZE, "",
             "Baseline memory use of the operating system and the newly started programs. Default: "
             "0."),
@@ -169,25 +181,29 @@ DescribeNetwork()
             "connections time out."},
         {"partition", Target::EVERY_NODE, "a node or a site of the scenario",
             {"until", "from", "oneWay"},
-            "The network drops all traffic between these nodes and the others. Each group stays "
-            "connected within itself, and no node is notified."},
+            "The network drops all traffic between the selected nodes and the other nodes. Nodes "
+            "on the same side of the partition can still reach each other, and no node is "
+            "notified."},
         {"degrade", Target::EVERY_NODE, "a node or a site of the scenario",
             {"until", "from", "delay", "loss", "maxRate"},
             "The node's link, or the links between the site and other sites, become slower or "
             "lossier. Packets keep their order."},
         {"freeze", Target::EVERY_NODE, "a node of the scenario", {"until"},
-            "The node's programs stop, as with SIGSTOP, and continue at until. Their connections "
-            "stay open, and the kernel accepts new ones."},
+            "The node's programs stop, as with SIGSTOP, and continue at the time given in the "
+            "field until. The programs' connections stay open, and the kernel still accepts new "
+            "connections."},
     };
     section.events = {
         {"link-down", "The node's link went down."},
         {"link-down-ended", "The node's link is up again."},
-        {"partition", "A partition separated the node's group from other nodes."},
-        {"partition-ended", "The partition of the node's group ended."},
+        {"partition",
+            "A network partition cut the node, and the nodes on its side, off from other nodes."},
+        {"partition-ended", "The network partition that had cut the node off ended."},
         {"degrade", "The node's link, or its site's links, became slower or lossier."},
         {"degrade-ended", "A degradation of the node's link, or of its site's links, ended."},
-        {"freeze", "The node's programs were frozen."},
-        {"freeze-ended", "The node's programs were thawed, or crashed while they were frozen."},
+        {"freeze", "The node's programs were suspended, as with SIGSTOP."},
+        {"freeze-ended",
+            "The node's suspended programs resumed, or crashed while they were suspended."},
     };
     // clang-format on
     section.tables = {HandshakeRow::Describe()};
@@ -208,25 +224,27 @@ HandshakeRow::Describe()
     using Row = HandshakeRow;
     // clang-format off
     static const auto table = DescribeTable("handshakes", ResultTable::Join::APPEND,
-        "With results.handshakes, one row per TLS handshake that an MQTT broker completed. A "
-        "client whose attempts were still failing when the run ended has a final row of the "
-        "kind failed.", {
+        "One row per TLS handshake that an MQTT broker completed, if results.handshakes is true. A "
+        "client whose attempts were still failing when the run ended has a final row with the "
+        "value failed in the column kind.", {
         Column("run", &Row::run, "", "Number of the run."),
-        Column("node", &Row::node, "", "The broker. Empty if the kind is failed."),
+        Column("node", &Row::node, "", "The broker. Empty if the handshake failed."),
         Column("client", &Row::client, "", "The client's node."),
-        Column("kind", &Row::kind, "", "full, resumed or failed."),
+        Column("kind", &Row::kind, "",
+            "Kind of handshake: full, resumed (with a session ticket) or failed."),
         Column("start_s", &Row::start, "s", "When the client started its last attempt to connect."),
         Column("latency_s", &Row::latency, "s",
             "Time from start_s until the broker accepted the client, including TCP's handshake. "
-            "Empty if the kind is failed."),
+            "Empty if the handshake failed."),
         Column("rx_bytes", &Row::received, "B",
             "Bytes of the TLS records that the broker received, including session tickets. Empty "
-            "if the kind is failed."),
+            "if the handshake failed."),
         Column("tx_bytes", &Row::sent, "B",
             "Bytes of the TLS records that the broker sent, including session tickets. Empty if "
-            "the kind is failed."),
+            "the handshake failed."),
         Column("attempts", &Row::attempts, "",
-            "The client's connection attempts since its previous row."),
+            "Number of connection attempts that the client made since its previous row in this "
+            "table."),
     });
     // clang-format on
     return table;

@@ -48,31 +48,31 @@ NetworkTopology::GetTypeId()
                           MakeUintegerAccessor(&NetworkTopology::m_linkQueue),
                           MakeUintegerChecker<uint32_t>(1))
             .AddAttribute("TrunkRate",
-                          "Data rate of a trunk. Trunks connect switches to each other. They also "
-                          "connect MQTT brokers, gateways and the nodes of traffic.subscribers to "
-                          "their switch.",
+                          "Data rate of a trunk (a backbone link). Trunks connect switches to each "
+                          "other. Trunks also connect MQTT brokers, gateways and the nodes of "
+                          "traffic.subscribers to their switch.",
                           DataRateValue(DataRate("10Gbps")),
                           MakeDataRateAccessor(&NetworkTopology::m_trunkRate),
                           MakeDataRateChecker())
             .AddAttribute("TrunkDelay",
-                          "One-way propagation delay of a trunk.",
+                          "One-way propagation delay of a trunk (a backbone link).",
                           TimeValue(Time()),
                           MakeTimeAccessor(&NetworkTopology::m_trunkDelay),
                           MakeTimeChecker(Time()))
             .AddAttribute("TrunkLoss",
-                          "Packet loss rate of a trunk, in each direction.",
+                          "Packet loss rate of a trunk (a backbone link), in each direction.",
                           DoubleValue(0),
                           MakeDoubleAccessor(&NetworkTopology::m_trunkLoss),
                           MakeDoubleChecker<double>(0, 1))
             .AddAttribute("TrunkQueue",
-                          "Queue length of a switch port that leads to a trunk [packets]. Packets "
-                          "that do not fit are dropped.",
+                          "Queue length of a switch port that leads to a trunk, which is a "
+                          "backbone link [packets]. Packets that do not fit are dropped.",
                           UintegerValue(10000),
                           MakeUintegerAccessor(&NetworkTopology::m_trunkQueue),
                           MakeUintegerChecker<uint32_t>(1))
             .AddAttribute("Mtu",
-                          "Maximum size of an IP packet on any link [B]. Default: that of Ethernet "
-                          "(IEEE 802.3).",
+                          "Maximum size of an IP packet on any link [B]. Default: the MTU of "
+                          "Ethernet (IEEE 802.3).",
                           UintegerValue(1500),
                           MakeUintegerAccessor(&NetworkTopology::m_mtu),
                           MakeUintegerChecker<uint16_t>(576));

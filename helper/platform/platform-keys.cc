@@ -26,30 +26,37 @@ DescribePlatform()
     // clang-format off
     section.keys = {
         Own("platform.duration", Form::TIME, "600s",
-            "How long applications request services. They start when all providers have "
-            "registered.").AtLeast(NanoSeconds(1)),
+            "How long the applications keep sending service requests. The applications start when "
+            "all providers (the devices that offer services) have registered on the "
+            "ledger.").AtLeast(NanoSeconds(1)),
         Own("platform.startSpread", Form::TIME, "1s",
             "Each provider (a device that offers services) starts to register after a random "
             "delay, drawn uniformly between 0 and this value. The delay starts when the chaincode "
-            "can be invoked and all nodes have enrolled. Each camera starts to publish at a random "
-            "time in the same range, measured from the start of the run."),
+            "can be invoked and all nodes have enrolled with their certificate authority. Each "
+            "camera of storage.streaming starts its stream after a random delay in the same range, "
+            "measured from the start of the run."),
         Own("platform.patience", Form::TIME, "60s",
-            "Inactivity timeout during startup. If no further provider registers for this long, "
-            "applications start without the missing providers. If no further node enrolls for this "
-            "long, applications send no requests at all, unless all missing nodes have crashed.")
+            "Inactivity timeout during startup. If no further provider (a device that offers "
+            "services) registers for this long, the applications start without waiting for the "
+            "remaining providers. If no further node enrolls with its certificate authority for "
+            "this long, the applications send no requests at all. The exception is that the "
+            "applications do start if every node that has not enrolled has crashed.")
             .AtLeast(MilliSeconds(1)),
         Own("platform.enroll", Form::FLAG, "true",
-            "true: devices and applications first enroll with their organization's certificate "
-            "authority (ca1, ca2 …). false: their identities are preinstalled."),
+            "Whether devices and applications first enroll with their organization's certificate "
+            "authority (the nodes ca1, ca2 …). If false, their Fabric identities are "
+            "preinstalled."),
         Attribute("platform.orderReads", "PlatformSdk", "OrderReads"),
         Own("platform.gateways.count", Form::COUNT, "0",
-            "Number of MQTT gateways. Devices and applications send calls through a broker to "
-            "these gateways, which access the ledger for them.")
+            "Number of MQTT gateways. Devices and applications send calls through an MQTT broker "
+            "to these gateways, which access the ledger on their behalf. 0: devices and "
+            "applications access the ledger directly.")
             .FromZero().UpTo(1000),
         Own("platform.gateways.protocol", Form::CHOICE, "mqtt",
             "Protocol between the MQTT gateways and their clients: plain MQTT messages (mqtt), or "
-            "the protocol of the section keyVerification (mtp or sscp). With mtp or sscp, the "
-            "gateways and their clients take part in key verification as additional devices.")
+            "encrypted messages with key verification (mtp or sscp, as set in the scenario's "
+            "keyVerification section). With mtp or sscp, the gateways and their clients take part "
+            "in key verification as additional devices.")
             .WithChoices({"mqtt", "mtp", "sscp"}).OnlyWith({hasGateways}),
         Attribute("platform.gateways.qos", "GatewayLink", "Qos").OnlyWith({hasGateways}),
         Attribute("platform.gateways.batchSize", "PlatformGateway", "BatchSize")
@@ -58,22 +65,26 @@ DescribePlatform()
             .OnlyWith({hasGateways})
             .OnlyWith({{"platform.gateways.batchSize", "1", true}}),
         Own("platform.gateways.maxCalls", Form::COUNT, "0",
-            "Maximum number of concurrent ledger calls per gateway; additional messages are queued "
-            "at the gateway. A service request counts as two calls. 0: the gateways that use the "
-            "same peer share 80 % of fabric.limits.gatewayService.")
+            "Maximum number of concurrent ledger calls per MQTT gateway; additional messages are "
+            "queued at the gateway. Each service request counts as two ledger calls toward this "
+            "limit. 0: the limit is automatic; 80 % of a peer's concurrency limit "
+            "(fabric.limits.gatewayService) is divided among the gateways that use that peer.")
             .FromZero().UpTo(1'000'000),
         Structure("platform.gateways.topics", Shape::RULES, "a rule, or a list of them",
-            "A rule, or a list of rules, for forwarding messages from ordinary publishers, such as "
-            "those of traffic, to the ledger. The first rule whose topic filter matches a message "
-            "applies.")
+            "A rule, or a list of rules, by which the gateways forward messages from ordinary MQTT "
+            "publishers (such as traffic.publishers) to the ledger. The first rule whose topic "
+            "filter matches a message applies.")
             .Optional().OnlyWith({hasGateways}),
-        Own("platform.gateways.topics[].topic", Form::TEXT, "", "Topic filter, such as plant/#.")
+        Own("platform.gateways.topics[].topic", Form::TEXT, "",
+            "Topic filter that selects the messages to forward, such as plant/#.")
             .Required(),
         Own("platform.gateways.topics[].service", Form::TEXT, "",
-            "Name of the service that receives each message as a request."),
+            "Name of the service to which the gateway forwards each matching message, as a service "
+            "request."),
         Own("platform.gateways.topics[].operation", Form::TEXT, "",
-            "Alternative to service: an entry of workload.operations that is invoked for each "
-            "message. ${argument:payload} stands for the message."),
+            "Alternative to naming a service: an entry of workload.operations that the gateway "
+            "invokes for each matching message. In the operation's arguments, the placeholder "
+            "${argument:payload} is replaced by the message's payload."),
         Structure("platform.providers", Shape::GROUPS, "a group of nodes, or a list of them",
             "A group of devices that offer services, or a list of groups. The devices are named "
             "provider1, provider2 …"),
@@ -95,20 +106,23 @@ DescribePlatform()
         Attribute("platform.providers[].payload", "TimedAction", "AnswerBytes").InBytes()
             .OnlyWith({hasNoStorage}),
         Own("platform.providers[].handler", Form::TEXT, "",
-            "Plug-in that handles the requests. It replaces computeTime, actTime and payload.")
+            "Plug-in that handles the service requests. The plug-in takes the place of the keys "
+            "computeTime, actTime and payload.")
             .OrOwn(OWN_HANDLERS.kind).OnlyWith({{"storage", "none"}}),
         OwnParameters("platform.providers[].parameters", "the handler plug-in"),
         Own("platform.providers[].asks", Form::TEXT, "",
-            "Name of another service that a device calls while it handles a request, after acting "
-            "and before responding. Default: none."),
+            "Name of another service that a device calls while it handles a request. The device "
+            "makes this call after its own action, and responds once the call has ended. Default: "
+            "none."),
         Own("platform.providers[].storage", Form::CHOICE, "none",
             "Storage server that runs on the device. The device's services grant access to this "
-            "server. streaming: the video server configured in storage.streaming. none: no server; "
-            "handling a request takes computeTime plus actTime.")
+            "server. streaming: the device runs the video server configured in storage.streaming. "
+            "none: the device runs no server, and handling a request takes computeTime plus "
+            "actTime.")
             .WithChoices({"none", "streaming"}),
         Own("platform.providers[].leavesAfter", Form::TIME, "0s",
-            "Time at which the devices deregister, measured from when applications start to send "
-            "requests. 0: never."),
+            "Time at which the devices of this group deregister from the platform, measured from "
+            "when applications start to send requests. 0: the devices never deregister."),
         Own("platform.providers[].useGateway", Form::FLAG, "true",
             "Whether the devices access the ledger through an MQTT gateway "
             "(if platform.gateways defines any)."),
@@ -119,20 +133,22 @@ DescribePlatform()
             "Number of applications in the group.")
             .UpTo(100'000),
         Own("platform.applications[].service", Form::TEXT, "",
-            "Name of the service that the applications request. If several devices offer it, each "
-            "application starts with a different device, and tries the next one if that device is "
-            "unavailable.")
+            "Name of the service that the applications request. If several devices offer the "
+            "service, each application starts with a different device, and tries the next one if "
+            "that device is unavailable.")
             .Required(),
         Own("platform.applications[].organization", Form::TEXT, "",
             "Organization that issues the applications' identities. Default: one organization per "
             "application, assigned round-robin."),
-        Own("platform.applications[].payload", Form::SIZE, "10B", "Size of a request's argument.")
+        Own("platform.applications[].payload", Form::SIZE, "10B",
+            "Size of the data that an application sends with each service request.")
             .UpTo(10'000'000),
         Own("platform.applications[].data", Form::CHOICE, "ledger",
-            "Where a request's argument is stored: in the request on the ledger, or off-chain in "
-            "the object store (objects) or message queue (queue) of the section storage. For "
-            "off-chain data, the request contains only a reference and an "
-            "integrity proof.").WithChoices({"ledger", "objects", "queue"}),
+            "Where the data of a service request is stored: on the ledger in the request itself "
+            "(ledger), off-chain in the object store (objects), or off-chain in the message queue "
+            "(queue). The scenario's storage section configures the object store and the queue. "
+            "For off-chain data, the request contains only a reference and an integrity "
+            "proof.").WithChoices({"ledger", "objects", "queue"}),
         Own("platform.applications[].sealed", Form::FLAG, "false",
             "Whether a request's off-chain data is encrypted for the receiving device."),
         Own("platform.applications[].useGateway", Form::FLAG, "true",
@@ -215,16 +231,18 @@ RequestRow::Describe()
     using Row = RequestRow;
     // clang-format off
     static const auto table = DescribeTable("requests", ResultTable::Join::APPEND,
-        "One row per service request, in order of completion, with the time of each stage. A "
-        "time is empty if the request did not reach that stage. Without an MQTT gateway, the "
-        "gateway's stages take no time. A retry at another device has its own row.", {
+        "One row per service request, in order of completion, with the time of each stage. A time "
+        "column is empty if the request did not reach the stage that the column records. If a "
+        "request does not pass through an MQTT gateway, the gateway's stages have a duration of "
+        "zero. A request that is retried at another device gets a new row.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("id", &Row::id, "", "UUID of the request."),
         Column("application", &Row::application, "",
             "The requesting application, gateway or device."),
         Column("provider", &Row::provider, "",
-            "The device that was asked. Empty if there was none."),
-        Column("service", &Row::service, "", "Name of the service. Empty if no device was asked."),
+            "The device to which the request was sent. Empty if no device was found."),
+        Column("service", &Row::service, "",
+            "Name of the requested service. Empty if the request was not sent to any device."),
         Column("attempt", &Row::attempt, "", "Number of the attempt, from 1."),
         Column("start_s", &Row::start, "s", "When the application started the request."),
         Column("broker_s", &Row::atBroker, "s",
@@ -233,8 +251,8 @@ RequestRow::Describe()
         Column("forwarded_s", &Row::forwarded, "s",
             "When the gateway's batch was full or timed out."),
         Column("queried_s", &Row::queried, "s",
-            "When the registry had confirmed to the application, or its gateway, that the "
-            "service exists."),
+            "When the ledger's service registry had confirmed to the application, or its gateway, "
+            "that the service exists."),
         Column("stored_s", &Row::stored, "s",
             "When the request's off-chain data, if any, had been stored."),
         Column("requested_s", &Row::requested, "s",
@@ -266,12 +284,14 @@ RequestRow::Describe()
         Column("latency_s", &Row::latency, "s",
             "Time from start_s until the request ended, whatever its outcome."),
         Column("outcome", &Row::outcome, "",
-            "ok (the device carried out the request), refused (it responded with a nonzero "
-            "status), unavailable (the service was not registered), timeout (no response "
-            "arrived) or failed (a transaction failed, or the requester crashed)."),
+            "How the request ended: ok (the device carried out the request), refused (the device "
+            "responded with a nonzero status), unavailable (the service was not registered), "
+            "timeout (no response arrived) or failed (a transaction failed, or the requester "
+            "crashed)."),
         OrNumber(Column("code", &Row::code, "",
-            "The device's status, Fabric's code for the failed transaction, RESPONSE_NOT_FOUND or "
-            "CRASHED. Python reads the column as numbers if it contains only device statuses.")),
+            "Result code: the numeric status in the device's response, Fabric's code for a failed "
+            "transaction, RESPONSE_NOT_FOUND or CRASHED. If the column contains only numeric "
+            "statuses, the Python API reads it as numbers instead of text.")),
     });
     // clang-format on
     return table;

@@ -65,8 +65,9 @@ DescribeFaultSchedule()
         Own(FAULT_PROGRAM,
             Form::TEXT,
             "",
-            "Plug-in that injects faults of nodes and links, in addition to those in faults. The "
-            "plug-in starts when a fault with at: 0s would. Short form: `faultSchedule: "
+            "Plug-in that injects faults of nodes and links, in addition to those listed under the "
+            "key faults. The plug-in starts at the moment from which fault times are measured (see "
+            "faults[].at). Short form, for the function storm in plant.py: `faultSchedule: "
             "plant:storm`.")
             .OrOwn(OWN_FAULT_SCHEDULES.kind),
         OwnParameters("faultSchedule.parameters", "the program"),

@@ -31,7 +31,8 @@ ResourceRecorder::GetTypeId()
                             .AddAttribute("Interval",
                                           "Sampling interval of the servers' resource usage; each "
                                           "sample is a row of resources.csv. After 3600 samples, "
-                                          "consecutive idle samples share a row.",
+                                          "consecutive samples in which all servers were idle are "
+                                          "merged into one row.",
                                           TimeValue(Seconds(1)),
                                           MakeTimeAccessor(&ResourceRecorder::m_interval),
                                           MakeTimeChecker(MilliSeconds(1)));

@@ -30,33 +30,36 @@ DescribeResults()
     section.keys = {
         Attribute("results.interval", "ResourceRecorder", "Interval"),
         Own("results.format", Form::CHOICE, "csv",
-            "File format of a sweep's merged tables. parquet is for large tables, and needs "
-            "DuckDB, pyarrow or fastparquet.").WithChoices({"csv", "parquet"}).NotSwept(),
+            "File format of the result tables that combine all runs of a sweep. The format parquet "
+            "is for large tables, and needs DuckDB, pyarrow or "
+            "fastparquet.").WithChoices({"csv", "parquet"}).NotSwept(),
     };
     section.faults = {
         {"crash", Target::EVERY_NODE, "a node of the scenario", {"until"},
-            "All programs on the node stop immediately, as with SIGKILL, and keep only their state "
-            "on disk. The field until sets when they restart."},
+            "All programs on the node stop immediately, as with SIGKILL, and lose all state that "
+            "is not on disk. The field until sets when the programs restart."},
         {"restart", Target::EVERY_NODE, "a node of the scenario", {},
-            "The programs of a crashed node restart. If the node is running, its programs crash "
-            "first."},
+            "The programs of a crashed node restart. If the node is still running, its programs "
+            "crash and then restart."},
     };
     section.events = {
         {"crash", "The node crashed."},
         {"restart", "The node's programs started again."},
         {"connection-lost",
-            "The node lost a connection. Each node writes at most ten such rows, and a final "
-            "row that counts all further losses.", {
+            "The node lost a connection. Only a node's first ten lost connections get a row each; "
+            "one final summary row counts the rest.", {
             {"peer",
                 "The other end: a broker, an MQTT client, or a server as host:port. Empty in the "
-                "final row."},
-            {"count", "Number of further losses. Empty except in the final row."},
-            {"cause", "Why the connection was lost. Empty in the final row."}}},
+                "node's summary row."},
+            {"count",
+                "Number of lost connections after the first ten. Empty except in the node's "
+                "summary row."},
+            {"cause", "Why the connection was lost. Empty in the node's summary row."}}},
         {"connection-restored", "The node has re-established a lost connection.", {
-            {"peer", "The other end, as in connection-lost."}}},
+            {"peer", "The other end of the connection, as in the event connection-lost."}}},
         {"given-up",
-            "The run stopped waiting after a timeout or limit. The column detail says what it was "
-            "waiting for."},
+            "The simulation stopped waiting for something, because a timeout expired or a limit "
+            "was reached. The column detail says what the simulation was waiting for."},
         {"log",
             "A device program, or a script that runs the simulation, logged a message. The column "
             "detail contains the text."},
@@ -73,20 +76,20 @@ ResourceRow::Describe()
     using Row = ResourceRow;
     // clang-format off
     static const auto table = DescribeTable("resources", ResultTable::Join::BY_TIME,
-        "One row per server and results.interval, covering the time since the node's previous "
-        "row. Every other node has a single row at the end of the run. After 3,600 samples, "
-        "consecutive samples in which all servers were idle share a row, so weight rows by "
-        "their duration.", {
+        "One row per server and sampling interval (results.interval), with the resource usage "
+        "since the server's previous row. Nodes that are not servers have a single row at the end "
+        "of the run. After 3,600 samples, consecutive samples in which all servers were idle are "
+        "merged into one row. When you average rows, weight them by their duration.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("time_s", &Row::time, "s", "End of the sampling interval."),
         Column("host", &Row::host, "", "Host that the node runs on."),
         Column("node", &Row::node, "", "Name of the node or process."),
         Column("role", &Row::role, "",
-            "Role of the node. A programmed device's role is the name of its group. The role "
-            "system stands for a host's background load."),
+            "Role of the node. For a device that runs your own program, the role is the name of "
+            "its group. Rows with the role named system report a host's background load."),
         Column("cpu_util", &Row::utilization, "",
-            "CPU utilization of the host, from 0 to 1, including everything else that runs on "
-            "it."),
+            "CPU utilization of the host, from 0 to 1, including all other nodes and processes on "
+            "that host."),
         Column("rx_bytes", &Row::received, "B",
             "Bytes received on the node's links, including link headers."),
         Column("tx_bytes", &Row::sent, "B", "Bytes sent on the node's links, including link "
@@ -97,22 +100,25 @@ ResourceRow::Describe()
             "Memory in use at time_s: public keys, ledger, world state, queued messages and "
             "connection buffers."),
         Column("process_cpu_s", &Row::process, "s",
-            "CPU time of the node's own processes. Empty if it has none."),
+            "CPU time of the node's own processes. Empty if the node has no process of its own."),
         Column("idle_j", &Row::idle, "J",
-            "Energy at the host's idle power, including while a program is down. Empty if that "
-            "power is unknown."),
+            "Energy that the host consumes at its idle power, which it also draws while a program "
+            "is down. Empty if the idle power is unknown."),
         Column("busy_j", &Row::busy, "J",
-            "Additional energy of busy cores. On a shared host, busy_j and idle_j are divided "
-            "equally among the nodes. Empty if that power is unknown."),
+            "Energy that busy cores consume in addition to idle_j. On a shared host, busy_j and "
+            "idle_j are divided equally among the nodes. Empty if the power of a busy core is "
+            "unknown."),
         Column("radio_j", &Row::radio, "J",
             "Energy of the radio, computed from the link profile. Without a link profile, the "
-            "value is computed from the host's energy per byte, and excludes listening. Empty if "
-            "neither is known."),
+            "value is computed from the host's energy per byte, and excludes the energy that the "
+            "radio spends listening. Empty if neither a link profile nor the energy per byte is "
+            "known."),
         Column("energy_j", &Row::energy, "J",
             "Sum of idle_j, busy_j and radio_j. Empty unless idle_j and busy_j are known."),
         Column("measured_s", &Row::measured, "s",
-            "Length of the sampling interval, excluding time in which the run only waited for a "
-            "timeout. Means ignore rows in which this length is 0."),
+            "Length of the sampling interval, excluding time in which the simulation did nothing "
+            "but wait for a timeout to expire. Rows in which this length is 0 are left out of the "
+            "reported averages."),
     });
     // clang-format on
     return table;
@@ -124,29 +130,33 @@ LoadRow::Describe()
     using Row = LoadRow;
     // clang-format off
     static const auto table = DescribeTable("load", ResultTable::Join::BUSIEST,
-        "One row per sample, kind of resource and role. Each row summarizes all nodes of the role. "
-        "Idle resources have no row.", {
+        "One row per combination of sampling interval, kind of resource and node role (such as "
+        "peer or broker). Each row summarizes all nodes with that role. Idle resources have no "
+        "row.", {
         Column("run", &Row::run, "", "Number of the run."),
-        Column("begin_s", &Row::begin, "s", "Start of the sample."),
-        Column("time_s", &Row::time, "s", "End of the sample."),
+        Column("begin_s", &Row::begin, "s", "Start of the sampling interval."),
+        Column("time_s", &Row::time, "s", "End of the sampling interval."),
         Column("kind", &Row::kind, "",
             "The resource: cpu (all cores of a host, averaged), thread (a program's busiest thread "
             "on a multicore host), disk, sending or receiving (the directions of a node's link), "
             "trunk (one direction of a link between switches), inbox (packets that a broker has "
             "not read yet) or outbox (QoS 1 and 2 messages queued at a broker because a connected "
-            "client's in-flight window is full). CouchDB adds two kinds: couchdb (its share of a "
-            "host's cores) and commit (a peer's validation and commit of blocks, one at a time)."),
+            "client's in-flight window is full). CouchDB adds two kinds: couchdb (the share of a "
+            "host's cores that CouchDB uses) and commit (a peer's pipeline that validates and "
+            "commits one block at a time)."),
         Column("role", &Row::role, "", "Role of the nodes."),
         Column("node", &Row::node, "",
-            "The busiest node during the sample. Empty if none was busy."),
+            "The node of this role with the highest utilization during the sampling interval. "
+            "Empty if no node was busy."),
         Column("busy", &Row::busy, "", "Utilization of the resource at the busiest node, from 0 to "
                                        "1."),
         Column("queue", &Row::queue, "",
             "The node with the longest queueing delay at time_s. Empty if nothing waited."),
         Column("wait_s", &Row::wait, "s",
-            "Queueing delay of the node in the column queue. For a core, disk or link, it is how "
-            "long a new task or packet would have to wait, even if the run ends before then. For "
-            "an inbox or outbox, it is the age of the oldest message."),
+            "Queueing delay at the node that the column queue names. For a core, disk or link, the "
+            "delay is how long a new task or packet would have to wait, even if the run ends "
+            "before then. For a broker's message queues (the kinds inbox and outbox), the delay is "
+            "the age of the oldest message."),
     });
     // clang-format on
     return table;

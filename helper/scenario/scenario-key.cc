@@ -71,7 +71,8 @@ ScenarioKey::OfParameters(std::string_view name, const std::string& part)
     return OfStructure(name,
                        ScenarioShape::FREE,
                        "a map of parameters such as { period: 10s }",
-                       "Parameters of " + part + ", by name. Each can be swept.")
+                       "Parameters of " + part +
+                           ", as a map from names to values. A sweep can vary each parameter.")
         .Optional();
 }
 

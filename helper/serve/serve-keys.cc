@@ -34,31 +34,38 @@ DescribeServe()
 {
     using namespace keytable;
     SectionDescription section{"serve", {}};
-    const auto node = "Simulated node from which the real programs' connections start: guest1, "
-                      "guest2 … network.link and network.links configure this node's link.";
+    const auto node =
+        "Simulated node that stands in for the real programs that connect to this port: guest1, "
+        "guest2 and so on. The keys network.link and network.links configure this node's link.";
     // clang-format off
     section.keys = {
         Structure("serve.mqtt", Shape::RULES, "a list of ports such as [{ node: guest1 }]",
-            "Ports through which real MQTT clients reach a broker, in the order given to --mqtt. "
-            "Default: one entry per port number, at the nodes guest1, guest2 …"),
+            "Ports through which real MQTT clients reach a simulated broker. The entries match the "
+            "port numbers of the option --mqtt in order. Default: one entry per port number, each "
+            "with its own simulated node (guest1, guest2 …) that stands in for the real clients."),
         Own("serve.mqtt[].node", Form::TEXT, "guest1", node),
         Own("serve.mqtt[].broker", Form::TEXT, "broker",
-            "Broker that the port leads to. A glob opens one port per matching broker."),
+            "Simulated broker that real clients reach through this port. A wildcard pattern opens "
+            "one port per matching broker."),
         Structure("serve.fabric", Shape::RULES, "a list of ports such as [{ peer: peer1.org1 }]",
-            "Ports through which real Fabric SDKs reach a peer and its gateway, in the order given "
-            "to --fabric. Default: one port per peer, at the node guest1."),
+            "Ports through which real Fabric SDKs reach a simulated peer and its gateway service. "
+            "The entries match the port numbers of the option --fabric in order. Default: one port "
+            "per peer, with the simulated node guest1 standing in for all real clients."),
         Own("serve.fabric[].node", Form::TEXT, "guest1", node),
         Own("serve.fabric[].peer", Form::TEXT, "peer*",
-            "Peer that the port leads to. A glob opens one port per matching peer."),
+            "Simulated peer that real clients reach through this port. A wildcard pattern opens "
+            "one port per matching peer."),
         Own("serve.realBroker", Form::FLAG, "false",
             "Whether the simulated node named broker forwards its connections to a real broker. "
             "The option --broker sets this key."),
         Own("serve.duration", Form::TIME, "0s",
-            "Simulated time for which the ports stay open. Default: until Ctrl-C or timeLimit.")
+            "Simulated time for which the ports stay open. Default: the ports stay open until you "
+            "press Ctrl-C or the run reaches timeLimit.")
             .Optional(),
         Own("serve.warmUp", Form::TIME, "0s",
-            "Time that is simulated at full speed before the ports open. With a ledger, this time "
-            "starts once the chaincode can be invoked."),
+            "Warm-up time, which is simulated as fast as possible rather than in real time, before "
+            "the ports open to real programs. With a ledger, this time starts once the chaincode "
+            "can be invoked."),
         Own("serve.maxLag", Form::TIME, "50ms",
             "Maximum lag of the simulation behind wall-clock time. A greater lag causes a warning "
             "and the event lag-exceeded.")
@@ -71,17 +78,21 @@ DescribeServe()
             "Maximum growth of the simulator's memory while the ports are open. Above this limit, "
             "the simulator aborts connections of real programs and refuses new ones."),
         Own("serve.maxRecording", Form::SIZE, "1GB",
-            "Maximum size of the recording. At this size, recording stops and the ports stay open; "
-            "a replay ends at that point."),
+            "Maximum size of the file in which the input of real programs is recorded for replay. "
+            "At this size, recording stops, but the ports stay open. A later replay ends where the "
+            "recording stopped."),
         Own("serve.recording", Form::TEXT, "",
             "File with the recorded input of real programs. iot-ledger serve writes the file and "
             "sets this key; iot-ledger run replays the file.").As(Shape::FILE),
     };
     section.events = {
-        {"connection-limit", "Connections of real programs were closed at a connection limit."},
+        {"connection-limit",
+            "Connections of real programs were closed because a limit on the number of connections "
+            "was reached."},
         {"lag-exceeded", "The simulation fell behind wall-clock time by more than serve.maxLag."},
         {"memory-limit",
-            "Real connections were aborted, because the simulator's memory grew too much."},
+            "Connections of real programs were aborted, because the simulator's memory grew by "
+            "more than serve.maxMemory."},
     };
     // clang-format on
     section.tables = {GuestRow::Describe()};
@@ -128,23 +139,27 @@ GuestRow::Describe()
     using Row = GuestRow;
     // clang-format off
     static const auto table = DescribeTable("guests", ResultTable::Join::APPEND,
-        "One row per connection of a real program, in a run that was served or replayed.", {
+        "One row per connection of a real program to the simulation. The table is written by "
+        "iot-ledger serve, and when the recording of such a run is replayed.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("connection", &Row::connection, "",
             "Number of the connection in order of opening, from 1."),
         Column("protocol", &Row::protocol, "",
             "Protocol of the port: mqtt, fabric (a peer), orderer or ca."),
-        Column("node", &Row::node, "", "The simulated node from which the connection starts."),
+        Column("node", &Row::node, "",
+            "The simulated node (a guest node) that stands in for the real program."),
         Column("server", &Row::server, "", "The server that the connection leads to, or the word "
                                            "real for a real broker."),
         Column("opened_s", &Row::opened, "s", "When the connection was opened."),
-        Column("ended_s", &Row::ended, "s", "When it ended."),
+        Column("ended_s", &Row::ended, "s", "When the connection ended."),
         Column("end", &Row::end, "",
-            "How the connection ended: closed (by the program), closed-by-simulation, refused, "
-            "timed-out, crashed (the guest node), broken-off (at a limit) or open (at the end of "
-            "the run)."),
-        Column("from_program_bytes", &Row::fromProgram, "B", "Sent by the real program."),
-        Column("to_program_bytes", &Row::toProgram, "B", "Sent to the real program."),
+            "How the connection ended: closed (by the real program), closed-by-simulation, "
+            "refused, timed-out, crashed (the node that stands in for the program crashed), "
+            "broken-off (aborted, as when a resource limit is reached) or open (still open at the "
+            "end of the run)."),
+        Column("from_program_bytes", &Row::fromProgram, "B", "Bytes that the real program sent."),
+        Column("to_program_bytes", &Row::toProgram, "B",
+            "Bytes that were sent to the real program."),
     });
     // clang-format on
     return table;

@@ -45,13 +45,13 @@ DescribeObjectStore()
     // clang-format off
     section.keys = {
         Own("storage.objects.nodes", Form::COUNT, "1",
-            "Number of servers of an IPFS-like object store, named store1, store2 … Devices and "
-            "applications run their own store nodes, which discover each other through these "
-            "servers.")
+            "Number of servers of an IPFS-like object store, named store1, store2 … Each device "
+            "and application that uses the store runs its own IPFS node, and finds the other nodes "
+            "through these bootstrap servers.")
             .UpTo(1000),
         Own("storage.objects.pinTime", Form::TIME, "0s",
             "How long the data that an application adds to the object store stays pinned (safe "
-            "from garbage collection). 0: the data stays pinned.")
+            "from garbage collection). 0: the data stays pinned permanently.")
             .OnlyWith({{"storage.objects.enableGc", "true"}}),
         Attribute("storage.objects.blockSize", "ObjectStoreNode", "BlockSize").InBytes(),
         Attribute("storage.objects.enableGc", "ObjectStoreNode", "EnableGc"),
@@ -73,10 +73,11 @@ DescribeQueue()
     // clang-format off
     section.keys = {
         Own("storage.queue.brokers", Form::COUNT, "1",
-            "Number of brokers of a Kafka-like message queue, named queue1, queue2 … Their "
-            "controller is an additional node, queue-controller.").UpTo(1000),
+            "Number of brokers of a Kafka-like message queue, named queue1, queue2 … The cluster's "
+            "controller runs on an additional node, named queue-controller.").UpTo(1000),
         Own("storage.queue.partitions", Form::COUNT, "1",
-            "Number of partitions of each service's topic (Kafka 3.9, num.partitions).")
+            "Number of partitions of each topic of the message queue, which has one topic per "
+            "service (Kafka 3.9, num.partitions).")
             .UpTo(1000),
         Own("storage.queue.replicas", Form::COUNT, "1",
             "Replication factor: the number of brokers that store each partition (Kafka 3.9, "
@@ -92,26 +93,33 @@ DescribeQueue()
             .AtLeast(Seconds(6)), // Kafka 3.9, group.min.session.timeout.ms
     };
     section.events = {
-        {"fenced", "The queue's controller has not heard from this broker for too long."},
-        {"unfenced", "The queue's controller heard from the fenced broker again."},
-        {"partition-leader", "The broker was elected leader of a partition."},
+        {"fenced",
+            "The message queue's controller fenced this queue broker (marked it as failed), "
+            "because the broker's heartbeats timed out."},
+        {"unfenced",
+            "The message queue's controller received a heartbeat from a queue broker that it had "
+            "fenced (marked as failed)."},
+        {"partition-leader", "The queue broker was elected leader of a topic partition."},
         {"partition-offline",
-            "No in-sync replica of a partition is alive. The column node names the controller."},
-        {"log-truncated", "The broker discarded records that the new leader does not have.", {
+            "No in-sync replica of a topic partition of the message queue is alive. The column "
+            "node names the controller."},
+        {"log-truncated",
+            "The queue broker discarded records that the partition's new leader does not have.", {
             {"count", "Number of records."}}},
         {"rebalanced",
-            "The consumer was assigned partitions. A device's first assignment produces "
-            "no event.", {
+            "The message queue's consumer was assigned topic partitions in a rebalance of its "
+            "group. If the consumer is a device, its first assignment produces no event.", {
             {"count", "Number of partitions."}}},
         {"records-lost",
-            "At the end of the run: acknowledged records that are missing from the partition "
-            "leaders' logs. If there are no readers (storage.queue.readers), the event appears "
-            "only if records were lost.", {
+            "Number of records that the message queue acknowledged, but that are missing from the "
+            "partition leaders' logs at the end of the run. If there are no readers "
+            "(storage.queue.readers), the event appears only if records were lost.", {
             {"count", "Number of records lost."}}},
         {"records-read",
-            "At the end of the run: the number of records that the readers (storage.queue.readers) "
-            "consumed. The column detail also says how many they consumed more than once.", {
-            {"count", "Number of different records."},
+            "Number of records that the readers (storage.queue.readers) had consumed from the "
+            "message queue by the end of the run. The column detail also says how many records "
+            "were consumed more than once.", {
+            {"count", "Number of distinct records consumed."},
             {"seconds", "Maximum latency from producer to reader."}}},
     };
     // clang-format on
@@ -147,8 +155,8 @@ DescribeStreaming()
     };
     section.faults = {
         {"replay-token", Target::ROLES, "an application", {"after"},
-            "An application reads the access tokens of other viewers from the ledger, and uses "
-            "them to play their streams.",
+            "A malicious application reads the access tokens of other viewers from the ledger, and "
+            "uses the tokens to watch those viewers' video streams.",
             true},
     };
     section.events = {
@@ -173,8 +181,8 @@ StreamRow::Describe()
     using Row = StreamRow;
     // clang-format off
     static const auto table = DescribeTable("streams", ResultTable::Join::APPEND,
-        "One row per viewing of a live stream. A time is empty if the viewing did not reach "
-        "that stage.", {
+        "One row for each time that a viewer requests a live video stream (a viewing). A time "
+        "column is empty if the viewing did not reach the stage that the column records.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("viewer", &Row::viewer, "", "The viewer's node."),
         Column("stream", &Row::stream, "", "Name of the stream."),
@@ -185,14 +193,18 @@ StreamRow::Describe()
             "When the player had buffered enough and showed the first frame."),
         Column("end_s", &Row::end, "s", "When the viewer left or the viewing failed."),
         Column("latency_s", &Row::latency, "s", "Time from start_s to shown_s."),
-        Column("behind_s", &Row::behind, "s", "Time from capture to display of the last frame."),
+        Column("behind_s", &Row::behind, "s",
+            "Lag behind the camera: the time from the capture of the last frame shown until its "
+            "display."),
         Column("stalls", &Row::stalls, "", "How often playback stalled."),
         Column("stalled_s", &Row::stalled, "s", "Total duration of the stalls."),
-        Column("missed", &Row::missed, "", "Number of frames dropped on the way."),
-        Column("bytes", &Row::bytes, "B", "Size of the frames shown."),
+        Column("missed", &Row::missed, "",
+            "Number of frames that were dropped between the camera and the viewer."),
+        Column("bytes", &Row::bytes, "B", "Total size of the frames that the player showed."),
         Column("outcome", &Row::outcome, "",
-            "ok, denied (the viewer received no token), refused (by the server), cut (the stream "
-            "or the connection ended) or blank (the viewer left before the first frame)."),
+            "How the viewing ended: ok, denied (the viewer received no token), refused (by the "
+            "server), cut (the stream or the connection ended) or blank (the viewer left before "
+            "the first frame)."),
         Column("detail", &Row::detail, "", "The reason for the outcome."),
     });
     // clang-format on

@@ -26,19 +26,21 @@ DescribeTraffic()
         Own("traffic.startSpread", Form::TIME, "1s",
             "Each publisher connects at a random time, drawn uniformly between 0 and this value."),
         Own("traffic.patience", Form::TIME, "300s",
-            "Inactivity timeout. If no further client connects for this long after startSpread, "
-            "publishing starts without the missing clients. If no message arrives for this long "
-            "after publishing has ended, the run ends without the missing messages. A client's "
-            "reconnect delay can reach 120 s.").AtLeast(MilliSeconds(1)),
+            "Inactivity timeout at the start and at the end of the run. Once traffic.startSpread "
+            "has passed, if no further client connects for this long, publishing starts without "
+            "the clients that have not connected. Once publishing has ended, if no message arrives "
+            "for this long, the run ends without waiting for the remaining messages. When you "
+            "choose this timeout, allow for a client's reconnect delay, which can reach 120 "
+            "s.").AtLeast(MilliSeconds(1)),
         Structure("traffic.subscribers", Shape::GROUPS, "a group of nodes, or a list of them",
             "A group of subscribers, or a list of groups. The nodes are named subscriber1, "
-            "subscriber2 … network.trunk configures their links. Default: one node that subscribes "
-            "to all topics."),
+            "subscriber2 and so on. Their links are configured by network.trunk. Default: one node "
+            "that subscribes to all topics."),
         Own("traffic.subscribers[].count", Form::COUNT, "1",
             "Number of nodes in the group.").UpTo(100'000),
         Structure("traffic.subscribers[].topics", Shape::TEXTS,
             "a list of topic filters such as [plant/#]",
-            "Topic filters of each node. Default: all topics."),
+            "Topic filters to which each node of the group subscribes. Default: all topics."),
         Attribute("traffic.subscribers[].qos", "TelemetryPublisher", "Qos"),
         Structure("traffic.publishers", Shape::GROUPS, "a group of nodes, or a list of them",
             "A group of publishers, or a list of groups. The nodes are named publisher1, "
@@ -52,14 +54,14 @@ DescribeTraffic()
     };
     section.events = {
         {"telemetry-lost",
-            "At the end of a run with outages: the number of messages that this subscriber lost, "
-            "with one row per cause.", {
+            "Messages did not reach this subscriber. The event is written at the end of a run with "
+            "outages, once for each cause of loss.", {
             {"count", "Number of messages."},
             {"cause", "The cause, as in balance.csv."}}},
         {"telemetry-heard",
-            "Written at the end of the run for each outage. Gives the recovery time: how long it "
-            "took until messages from all affected publishers arrived again. The column node names "
-            "the first node of the outage.", {
+            "Recovery time after an outage: how long it took until messages from all affected "
+            "publishers arrived again. The event is written at the end of the run, once for each "
+            "outage. The column node names the first of the nodes that the outage took down.", {
             {"seconds",
                 "Recovery time from the end of the outage, rounded to milliseconds. Empty if some "
                 "publishers never recovered."}}},
@@ -85,8 +87,9 @@ TelemetryRow::Describe()
     using Row = TelemetryRow;
     // clang-format off
     static const auto table = DescribeTable("telemetry", ResultTable::Join::APPEND,
-        "One row per message and subscriber, for the publishers in the section traffic. The three "
-        "stages add up to the latency, and a stage is empty if the message did not complete it.", {
+        "One row per message and subscriber, for the publishers in the scenario's traffic section. "
+        "The three stages (to_broker_s, in_broker_s and to_subscriber_s) add up to the latency. A "
+        "stage's column is empty if the message did not complete that stage.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("publisher", &Row::publisher, "", "The node that published the message."),
         Column("receiver", &Row::receiver, "",
@@ -100,18 +103,23 @@ TelemetryRow::Describe()
             "When the message first arrived. Empty unless the outcome is ok."),
         Column("latency_s", &Row::latency, "s",
             "Time from sent_s to received_s. Empty unless the outcome is ok."),
-        Column("outcome", &Row::outcome, "", "ok, lost or in-flight (at the end of the run)."),
+        Column("outcome", &Row::outcome, "",
+            "What happened to the message: ok (delivered), lost, or in-flight (still queued or in "
+            "transit at the end of the run)."),
         Column("to_broker_s", &Row::toBroker, "s",
-            "First stage: from publishing until the complete message first reaches the publisher's "
-            "broker. Includes the publisher's waits for a connection, for a free slot in its "
-            "in-flight window, and for TCP retransmissions."),
+            "First stage of the latency: from publishing until the complete message first reaches "
+            "the publisher's broker. This stage includes the publisher's waits for a connection, "
+            "for a free slot in its in-flight window, and for TCP retransmissions."),
         Column("in_broker_s", &Row::inBroker, "s",
-            "Second stage: until a broker writes the message to the subscriber's connection for "
-            "the last time. Includes bridge forwarding and the subscriber's queue. Also includes "
-            "waiting for the broker's CPU, an offline subscriber or a QoS 2 PUBREL."),
+            "Second stage of the latency: from the message's arrival at the broker until a broker "
+            "sends it to the subscriber. If the message is sent more than once, the last time "
+            "counts. This stage includes forwarding over bridges and the time in the broker's "
+            "queue for the subscriber. The stage also includes waiting for the broker's CPU, for "
+            "an offline subscriber, or for a QoS 2 PUBREL."),
         Column("to_subscriber_s", &Row::toSubscriber, "s",
-            "Third stage: until the subscriber's application receives the message. At QoS 2, "
-            "includes the round trip until the broker's PUBREL arrives."),
+            "Third stage of the latency: from when the broker sends the message until the "
+            "subscriber's application receives it. At QoS 2, this stage includes the round trip "
+            "until the broker's PUBREL arrives."),
         Column("cause", &Row::cause, "", "Why the message has not arrived, as in balance.csv."),
     });
     // clang-format on

@@ -25,31 +25,33 @@ DescribeWorkload()
     section.keys = {
         Own("workload.workers", Form::COUNT, "1",
             "Number of worker processes that generate the load, as in Caliper. The clients are "
-            "divided among them.")
+            "divided among the workers.")
             .UpTo(MOST_WORKERS),
         Own("workload.clients", Form::COUNT, "10",
-            "Number of clients. Each has its own connections, and its own identity unless "
-            "workload.identities limits their number. Default with a Caliper file or module: "
-            "one client per worker.").UpTo(MOST_CLIENTS),
+            "Number of Fabric clients that send the workload. Each client has its own connections. "
+            "Each client also has its own identity, unless workload.identities allows fewer "
+            "identities than there are clients. Default with a Caliper benchmark file or workload "
+            "module: one client per worker.").UpTo(MOST_CLIENTS),
         Structure("workload.gateways", Shape::TEXTS,
             "a list of peers such as [peer1.org1, peer1.org2]",
             "Gateway peers, to which the clients are assigned round-robin. Default: all peers, "
-            "alternating between the organizations; with a Caliper file or module, peer1 of the "
-            "first organization."),
+            "alternating between the organizations. With a Caliper benchmark file or workload "
+            "module, the default is peer1 of the first organization."),
         Own("workload.identities", Form::COUNT, "100000",
-            "Maximum number of client identities. If there are more clients, the identities are "
-            "assigned round-robin. Default with a Caliper file or module: 1.").UpTo(MOST_CLIENTS),
+            "Maximum number of client identities. If there are more clients than identities, the "
+            "clients share the identities round-robin. Default with a Caliper benchmark file or "
+            "workload module: 1.").UpTo(MOST_CLIENTS),
         Own("workload.connections", Form::CHOICE, "lasting",
-            "Connections to the gateway peers. lasting: each client keeps a persistent connection, "
-            "as a Go application does. caliper: each client reconnects for every round, as "
-            "Caliper's workers do, and uses the fixed HTTP/2 flow-control windows of Node.js. "
-            "Default with a Caliper file or module: caliper.")
+            "How the clients connect to the gateway peers. lasting: each client keeps a persistent "
+            "connection, as a Go application does. caliper: each client reconnects for every "
+            "round, as Caliper's workers do, and uses the fixed HTTP/2 flow-control windows of "
+            "Node.js. Default with a Caliper benchmark file or workload module: caliper.")
             .WithChoices({"lasting", "caliper"}),
         Own("workload.sdk", Form::CHOICE, "fabric-gateway",
             "Fabric SDK that the clients use. With fabric-gateway, a peer's gateway service "
-            "contacts the endorsers and orderers. With the older fabric-network, the client "
-            "contacts them itself. To detect commits, that client streams blocks from each peer of "
-            "its organization.")
+            "contacts the endorsers and orderers. With the older SDK fabric-network, the client "
+            "contacts the endorsers and orderers itself. To detect commits, a fabric-network "
+            "client streams blocks from each peer of its organization.")
             .WithChoices({"fabric-gateway", "fabric-network"}),
         Attribute("workload.eventStrategy", "FabricDirectClient", "EventStrategy")
             .WithChoices({"msp_all", "msp_any", "network_all", "network_any"})
@@ -59,8 +61,9 @@ DescribeWorkload()
             "fabric-network"}}),
         Structure("workload.collectionNames", Shape::NAMES, "a list of collections such as [prices]",
             "Private data collections of fabric.chaincode that the clients include in their "
-            "discovery requests, as with addDiscoveryInterest. Without this key, the clients "
-            "choose endorsers by the chaincode's policy alone.").Optional()
+            "discovery requests, as with addDiscoveryInterest in the SDK fabric-network. Without "
+            "this key, the clients choose endorsers by the chaincode's endorsement policy "
+            "alone.").Optional()
             .OnlyWith({{"workload.sdk", "fabric-network"}}),
         Attribute("workload.niceness", "Process", "Niceness"),
         Attribute("workload.timeouts.evaluate", "FabricClient", "EvaluateTimeout"),
@@ -97,10 +100,12 @@ DescribeWorkload()
             "Alternative to operation: a Caliper workload module in JavaScript that sends the "
             "round's transactions. The path is relative to workload.workspace."),
         Structure("workload.rounds[].arguments", Shape::OWN, "a map of arguments",
-            "Values of the ${argument:NAME} placeholders in the operations, or the roundArguments "
-            "of the module. If a string is valid JSON, a module receives the parsed value."),
+            "Values of the ${argument:NAME} placeholders in the round's operations. If the round "
+            "uses a Caliper workload module, the module receives these values as its "
+            "roundArguments. A string that is valid JSON is parsed before the module receives it."),
         Own("workload.rounds[].readOnly", Form::FLAG, "",
-            "Overrides the readOnly setting of the round's operations."),
+            "Whether the round's operations are queries (true) or transactions that are ordered "
+            "and committed (false). This key overrides the operations' own readOnly setting."),
         Own("workload.rounds[].txNumber", Form::TEXT, "",
             "Number of transactions in the round, at least 1."),
         Own("workload.rounds[].txDuration", Form::TEXT, "",
@@ -109,8 +114,8 @@ DescribeWorkload()
         Own("workload.rounds[].txPerTurn", Form::COUNT, "1",
             "Number of transactions that a worker sends at once.").UpTo(10'000),
         Structure("workload.rounds[].rateControl", Shape::OWN, "a map of type and opts",
-            "Rate controller, which decides when transactions are sent: its type and opts, as in "
-            "Caliper."),
+            "Rate controller, which decides when transactions are sent. It has the fields type and "
+            "opts, as in Caliper."),
         Own("workload.rounds[].report", Form::FLAG, "true",
             "Whether the round appears in caliper.csv. Use false for a round that only prepares "
             "data."),
@@ -118,29 +123,34 @@ DescribeWorkload()
             "Maximum number of transactions per round, to shorten the rounds without editing them. "
             "0: no limit.").FromZero(),
         Own("workload.maxTxDuration", Form::TIME, "0s",
-            "Maximum duration of the rounds that have a txDuration. 0: no limit."),
+            "Maximum duration of each round that sets txDuration; longer rounds are shortened to "
+            "this duration. 0: no limit."),
         Own("workload.caliper", Form::TEXT, "none",
-            "Path of a Caliper benchmark file. The file's workers and rounds replace those of the "
-            "section workload.").NotSwept(),
+            "Path of a Caliper benchmark file. The file's workers and rounds replace those in the "
+            "scenario's workload section. none: no file is read.").NotSwept(),
         Own("workload.workspace", Form::TEXT, "",
-            "Caliper's workspace: the working directory of workload modules, and the base of their "
-            "paths. Default: the scenario's folder.").As(Shape::FILE).NotSwept(),
+            "Caliper's workspace: the working directory of workload modules, and the folder to "
+            "which their paths are relative. Default: the scenario's "
+            "folder.").As(Shape::FILE).NotSwept(),
         Structure("workload.network", Shape::OWN, "a file, or its contents",
-            "Path of a Caliper network file, or its contents. The file names the channels, "
-            "contracts and identities that workload modules use. It also sets the defaults of "
-            "fabric.organizations, fabric.channel and fabric.channels.").Optional().NotSwept(),
+            "Path of a Caliper network configuration file, or that file's contents written inline. "
+            "The file names the channels, contracts and identities that workload modules use. The "
+            "file also sets the defaults of fabric.organizations, fabric.channel and "
+            "fabric.channels.").Optional().NotSwept(),
         Own("workload.moduleTimeout", Form::TIME, "60s",
-            "Wall-clock timeout: the run fails if a workload module computes for this long without "
-            "a pause.").AtLeast(MilliSeconds(100)).Optional(),
+            "Wall-clock timeout: the run fails if the JavaScript code of a Caliper workload module "
+            "runs for this long without returning control to the "
+            "simulator.").AtLeast(MilliSeconds(100)).Optional(),
         Structure("workload.modules", Shape::OWN, "a map",
-            "Replacements for Caliper workload modules, keyed by the module's path. A replaced "
-            "module is not run, so it needs no Node.js. A replacement is an operation name, a map, "
-            "or a list of maps. Each map needs the field operation or operations. Its optional "
-            "fields are readOnly, txPerTurn, prepare (a round that runs first) and when (the round "
-            "arguments to which the map applies)."),
+            "Operations that the simulator sends in place of Caliper workload modules, keyed by "
+            "the module's path. A replaced module is not run, so it needs no Node.js. A "
+            "replacement is the name of an operation, a YAML map, or a list of such maps. Each map "
+            "must have a field named operation or operations. A map may also have the fields "
+            "readOnly, txPerTurn, prepare (a round that runs first, to prepare data) and when (the "
+            "map applies only to rounds with these arguments)."),
         Structure("workload.operations", Shape::NAMED, "a map of operations by name",
-            "Operations that rounds can invoke, in addition to the chaincode's predefined "
-            "operations."),
+            "Named chaincode calls (operations) that workload rounds can invoke, in addition to "
+            "the chaincode's predefined operations."),
         Own("workload.operations.*.function", Form::TEXT, "",
             "Chaincode function that the operation invokes.").Required(),
         Structure("workload.operations.*.arguments", Shape::TEXTS,

@@ -36,8 +36,9 @@ Disk::GetTypeId()
                           MakeTimeAccessor(&Disk::m_syncLatency),
                           MakeTimeChecker(Time(0)))
             .AddAttribute("SyncCost",
-                          "CPU time that kernel threads spend on each synchronous write, on a core "
-                          "of speed 1. These threads run in parallel with the write.",
+                          "CPU time that kernel threads spend on each synchronous write, at the "
+                          "reference CPU speed (hosts.*.speed = 1). These threads run in parallel "
+                          "with the write.",
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&Disk::m_syncCost),
                           MakeTimeChecker(Time(0)))
@@ -65,7 +66,8 @@ Disk::GetTypeId()
                           MakeDataRateAccessor(&Disk::m_writeBandwidth),
                           MakeDataRateChecker())
             .AddAttribute("ReadBandwidth",
-                          "Transfer rate of reads. Default: assumed to equal that of writes.",
+                          "Transfer rate of reads. The default is an assumption: it equals the "
+                          "default transfer rate of writes.",
                           DataRateValue(DataRate("8Gbps")),
                           MakeDataRateAccessor(&Disk::m_readBandwidth),
                           MakeDataRateChecker());

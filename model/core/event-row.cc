@@ -17,18 +17,21 @@ EventRow::Describe()
     using Row = EventRow;
     // clang-format off
     static const auto table = DescribeTable("events", ResultTable::Join::BY_TIME,
-        "One row per fault, attack, detection, lost connection, election, abandoned wait or "
-        "line that a device logged. The columns after detail are the event's fields, and are "
-        "empty if the event has no such field.", {
+        "One row per event: a fault, an attack, the detection of an attack, a lost connection, a "
+        "leader election, a wait that timed out, or a line that a device logged. The columns that "
+        "follow the column detail are the event's fields, and are empty if the event has no such "
+        "field.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("time_s", &Row::time, "s",
-            "When the event happened. An event that sums up a round or a run is written at its "
-            "end."),
-        Column("node", &Row::node, "", "Node at which it happened, or run for the run as a whole."),
+            "When the event happened. An event that summarizes a workload round or a run has the "
+            "time at which that round or run ended."),
+        Column("node", &Row::node, "",
+            "Node at which the event happened. The value run marks an event of the simulation as a "
+            "whole."),
         Column("event", &Row::event, "", "Name of the event."),
         Column("detail", &Row::detail, "",
             "Human-readable description; its wording may change. Control characters are replaced "
-            "by spaces, here and in the fields."),
+            "by spaces, in this column and in the columns after it."),
         Column("peer", &Row::peer, "",
             "The other end of a connection. An identifier that a spreadsheet might interpret as a "
             "formula is prefixed with the word client."),
@@ -36,8 +39,10 @@ EventRow::Describe()
             "Channel of the ledger. A name that a spreadsheet might interpret as a formula is "
             "prefixed with the word channel."),
         Column("round", &Row::round, "", "Label of the round, as in transactions.csv."),
-        Column("count", &Row::count, "", "Count that the event reports."),
-        Column("seconds", &Row::seconds, "s", "Duration that the event reports."),
+        Column("count", &Row::count, "",
+            "A count whose meaning depends on the event, such as a number of lost messages."),
+        Column("seconds", &Row::seconds, "s",
+            "A duration whose meaning depends on the event, such as a recovery time."),
         Column("code", &Row::code, "", "Validation code or gRPC status of a transaction."),
         Column("cause", &Row::cause, "",
             "Reason or error message. A text that a spreadsheet might interpret as a formula is "

@@ -40,17 +40,19 @@ Host::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<Host>()
             .AddAttribute("Cores",
-                          "Number of CPU cores. A C++ program cannot change the number once it has "
-                          "submitted work to the CPU. The maximum is Linux's limit "
-                          "(arch/x86/Kconfig, NR_CPUS).",
+                          "Number of CPU cores of the host. If you use the C++ API, set the number "
+                          "before the first task is submitted to the simulated CPU; it cannot be "
+                          "changed later. The maximum is Linux's limit (arch/x86/Kconfig, "
+                          "NR_CPUS).",
                           UintegerValue(1),
                           MakeUintegerAccessor(&Host::SetCores, &Host::GetCores),
                           MakeUintegerChecker<uint32_t>(1, 8192))
             .AddAttribute(
                 "Speed",
                 "Speed of each core, relative to the machine on which the crypto profile's CPU "
-                "times were measured. It must be greater than 0. At speed 2, a task takes half as "
-                "long. In C++, a change applies to work submitted afterward.",
+                "times were measured. The speed must be greater than 0. At speed 2, a task takes "
+                "half as long as at speed 1. If you change the speed during a run through the C++ "
+                "API, only tasks submitted afterward are affected.",
                 DoubleValue(1.0),
                 MakeDoubleAccessor(&Host::m_speed),
                 MakeDoubleChecker<double>(1e-6, 1e6))

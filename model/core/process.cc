@@ -63,8 +63,9 @@ Process::GetTypeId()
                 MakeTimeChecker(Time(0)))
             .AddAttribute("Niceness",
                           "CPU priority of the process, as a Unix nice value: a higher value gets "
-                          "a smaller share of contended cores. It applies only with fair "
-                          "scheduling. The weights are those of Linux (kernel/sched/core.c, "
+                          "a smaller share of contended cores. The priority applies only on hosts "
+                          "with fair scheduling (hosts.*.scheduling). Each nice value has the same "
+                          "scheduling weight as in Linux (kernel/sched/core.c, "
                           "sched_prio_to_weight).",
                           UintegerValue(0),
                           MakeUintegerAccessor(&Process::SetNiceness),

@@ -88,8 +88,9 @@ Crypto::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<Crypto>()
             .AddAttribute("Execution",
-                          "real: OpenSSL performs the cryptographic operations. modelled: their "
-                          "results are replaced by placeholders of the same size.",
+                          "Whether cryptographic operations are really computed. real: OpenSSL "
+                          "performs the operations. modelled: keys, signatures and ciphertexts are "
+                          "replaced by placeholders of the same size.",
                           StringValue("modelled"),
                           MakeStringAccessor(&Crypto::SetExecution, &Crypto::GetExecution),
                           MakeStringChecker());

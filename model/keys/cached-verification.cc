@@ -26,7 +26,7 @@ CachedVerification::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<CachedVerification>()
             .AddAttribute("TimeToLive",
-                          "With the type cached: how long a verified key stays in the cache.",
+                          "For the strategy cached: how long a verified key stays in the cache.",
                           TimeValue(Minutes(10)),
                           MakeTimeAccessor(&CachedVerification::m_timeToLive),
                           MakeTimeChecker(Time()))

@@ -27,8 +27,9 @@ QuorumVerification::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<QuorumVerification>()
             .AddAttribute("Witnesses",
-                          "With the type quorum: the number of other devices (witnesses) that a "
-                          "sender asks. If there are fewer devices, the sender asks all of them.",
+                          "For the strategy quorum: the number of other devices (witnesses) that a "
+                          "sender asks to confirm a public key. If the scenario has fewer devices "
+                          "than this, the sender asks all other devices.",
                           UintegerValue(16),
                           MakeUintegerAccessor(&QuorumVerification::m_count),
                           MakeUintegerChecker<uint32_t>(1));

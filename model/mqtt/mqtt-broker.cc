@@ -82,37 +82,43 @@ MqttBroker::GetTypeId()
             .AddAttribute(
                 "PacketCost",
                 "CPU time for the broker to process and answer a client's packet. The default "
-                "already includes the CPU time of socket calls; if the host's crypto profile has "
-                "higher socket costs, those apply instead. If you set this key, the host's socket "
-                "costs are added to your value. The default is 1/37,000 s - 1/81,000 s. Source: "
-                "EMQX, 'Open MQTT Benchmarking Comparison: MQTT Brokers in 2023', in which "
-                "Mosquitto 2.0.15 on AWS c5.4xlarge, with QoS 1 and 16 B payloads, saturates at "
-                "37,000 messages/s point to point and at 81,000 messages/s in a fan-out.",
+                "already includes the CPU time of socket calls; if the host's crypto profile gives "
+                "a higher CPU time for socket calls, the higher time applies. If you set this key, "
+                "the host's CPU time for socket calls is added to your value. The default is "
+                "1/37,000 s (the time to receive and deliver a message) minus 1/81,000 s (the time "
+                "to deliver it). Source: EMQX, 'Open MQTT Benchmarking Comparison: MQTT Brokers in "
+                "2023', in which Mosquitto 2.0.15 on AWS c5.4xlarge, with QoS 1 and 16 B payloads, "
+                "saturates at 37,000 messages/s point to point and at 81,000 messages/s in a "
+                "fan-out.",
                 TimeValue(NanoSeconds(MqttCostModel::PUBLISHED_PACKET)),
                 MakeTimeAccessor(&MqttBroker::m_packetCost),
                 MakeTimeChecker(Time(0)))
             .AddAttribute("DeliveryCost",
                           "CPU time for the broker to send a PUBLISH to one subscriber and process "
-                          "its PUBACK. Socket costs are treated as for mqtt.packetCost. The "
-                          "default is 1/81,000 s, from the same source as that key's default.",
+                          "its PUBACK. The CPU time of socket calls is included in the default, "
+                          "but is added to a value that you set, as for mqtt.packetCost. The "
+                          "default is 1/81,000 s, from the EMQX benchmark that is cited for "
+                          "mqtt.packetCost.",
                           TimeValue(NanoSeconds(MqttCostModel::PUBLISHED_DELIVERY)),
                           MakeTimeAccessor(&MqttBroker::m_deliveryCost),
                           MakeTimeChecker(Time(0)))
             .AddAttribute("ConnectCost",
-                          "CPU time of a CONNECT in addition to mqtt.packetCost, for accepting the "
-                          "connection and setting up the session.",
+                          "CPU time that the broker spends on a CONNECT in addition to "
+                          "mqtt.packetCost, for accepting the connection and setting up the "
+                          "session.",
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&MqttBroker::m_connectCost),
                           MakeTimeChecker(Time(0)))
             .AddAttribute("SubscribeCost",
-                          "CPU time of a SUBSCRIBE or UNSUBSCRIBE in addition to mqtt.packetCost.",
+                          "CPU time that the broker spends on a SUBSCRIBE or UNSUBSCRIBE in "
+                          "addition to mqtt.packetCost.",
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&MqttBroker::m_subscribeCost),
                           MakeTimeChecker(Time(0)))
             .AddAttribute("Threads",
                           "Number of event loops in the broker; mosquitto has 1. Each loop runs on "
-                          "its own core if a core is free. The maximum is the same as for a host's "
-                          "number of cores.",
+                          "its own core if a core is free. The upper limit of this key is the same "
+                          "as that of hosts.*.cores.",
                           UintegerValue(1),
                           MakeUintegerAccessor(&MqttBroker::m_threads),
                           MakeUintegerChecker<uint32_t>(1, 8192))
@@ -137,24 +143,25 @@ MqttBroker::GetTypeId()
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute("MaxInflightMessages",
                           "Maximum number of QoS 1 and 2 messages in flight to a client; "
-                          "additional messages are queued. 0: no limit. A client's Receive Maximum "
-                          "overrides it. See also mqtt.mosquitto. Default: mosquitto 2.0, "
-                          "max_inflight_messages.",
+                          "additional messages are queued. 0: no limit. If an MQTT 5 client sends "
+                          "a Receive Maximum, that value overrides this key. How strictly the "
+                          "limit is enforced depends on the mosquitto release (mqtt.mosquitto). "
+                          "Default: mosquitto 2.0, max_inflight_messages.",
                           UintegerValue(20),
                           MakeUintegerAccessor(&MqttBroker::m_maxInflight),
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute("MaxQueuedMessages",
                           "Maximum number of QoS 1 and 2 messages queued for a client; additional "
                           "messages are dropped. QoS 0 messages are dropped while this many "
-                          "packets are waiting for the client's socket. 0: no limit. Default: "
-                          "mosquitto 2.0, max_queued_messages.",
+                          "packets are waiting to be written to the client's socket. 0: no limit. "
+                          "Default: mosquitto 2.0, max_queued_messages.",
                           UintegerValue(1000),
                           MakeUintegerAccessor(&MqttBroker::m_maxQueued),
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute("MaxQueuedBytes",
-                          "Maximum total size of the payloads queued for a client [B]. It applies "
-                          "in addition to mqtt.maxQueuedMessages. 0: no limit. Default: mosquitto "
-                          "2.0, max_queued_bytes.",
+                          "Maximum total size of the payloads queued for a client [B]. This limit "
+                          "applies in addition to mqtt.maxQueuedMessages. 0: no limit. Default: "
+                          "mosquitto 2.0, max_queued_bytes.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&MqttBroker::m_maxQueuedBytes),
                           MakeUintegerChecker<uint64_t>())
@@ -169,9 +176,10 @@ MqttBroker::GetTypeId()
                           MakeStringChecker())
             .AddAttribute("RedispatchShared",
                           "Whether a message of a shared subscription is reassigned to another "
-                          "member if its recipient disconnects. This applies to unacknowledged QoS "
-                          "1 messages and to unsent QoS 2 messages (MQTT 5.0, 4.8.2). Otherwise "
-                          "the message stays queued for its recipient, as in mosquitto 2.0.",
+                          "subscriber of the group if its recipient disconnects. Reassignment "
+                          "applies to unacknowledged QoS 1 messages and to unsent QoS 2 messages "
+                          "(MQTT 5.0, 4.8.2). If this key is false, the message stays queued for "
+                          "its original recipient, as in mosquitto 2.0.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&MqttBroker::m_redispatchShared),
                           MakeBooleanChecker())
@@ -240,8 +248,8 @@ MqttBroker::GetTypeId()
             .AddAttribute("Persistence",
                           "Whether the broker saves retained messages and persistent sessions, "
                           "with their subscriptions and messages, to disk every "
-                          "mqtt.autosaveInterval. After a crash, it restores the last saved state. "
-                          "Default: mosquitto 2.0, persistence.",
+                          "mqtt.autosaveInterval. After a crash, the broker restores the last "
+                          "saved state. Default: mosquitto 2.0, persistence.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&MqttBroker::m_persistence),
                           MakeBooleanChecker())

@@ -420,8 +420,8 @@ MqttClient::AddConnection(TypeId tid)
         .AddAttribute(
             "NoDelay",
             "true: small messages are sent immediately (TCP_NODELAY). false: Nagle's algorithm "
-            "delays a small message until the previous data is acknowledged, which is the default "
-            "of mosquitto and libmosquitto.",
+            "delays a small message until the previous data is acknowledged. mosquitto and "
+            "libmosquitto use Nagle's algorithm by default.",
             BooleanValue(true),
             MakeBooleanAccessor(&MqttClient::m_noDelay),
             MakeBooleanChecker())
@@ -447,35 +447,37 @@ MqttClient::AddConnection(TypeId tid)
             "Keep-alive interval (MQTT 5.0, 3.1.2.10). A client sends PINGREQ when it has sent "
             "nothing, or received nothing, for this long. The interval is also the timeout for "
             "PINGRESP, for CONNACK and for responses in the TLS handshake; when it expires, the "
-            "client closes the connection. CONNECT carries the interval rounded up to whole "
-            "seconds. A Server Keep Alive from the broker overrides this key. 0: no keep-alive. "
-            "Default: that of mosquitto_sub 2.0.11.",
+            "client closes the connection. The CONNECT packet carries the interval rounded up to "
+            "whole seconds. If the broker sends the MQTT 5 property Server Keep Alive, that value "
+            "overrides this key. 0: no keep-alive. The default is the same as in mosquitto_sub "
+            "2.0.11.",
             TimeValue(Seconds(60)),
             MakeTimeAccessor(&MqttClient::m_keepAlive),
             MakeTimeChecker(Time(0), Seconds(UINT16_MAX)))
         .AddAttribute("ConnectTimeout",
                       "Timeout for establishing the transport connection to the broker. When it "
                       "expires, the client retries as it does after a lost connection. 0: the "
-                      "client waits until the transport itself times out. Default: that of "
+                      "client waits until TCP itself times out. The default is the same as in "
                       "paho.mqtt.python 1.6.1 (client.py, _connect_timeout).",
                       TimeValue(Seconds(5)),
                       MakeTimeAccessor(&MqttClient::m_connectTimeout),
                       MakeTimeChecker(Time(0)))
         .AddAttribute("SendMaximum",
                       "Maximum number of QoS 1 and 2 messages that a client has in flight; "
-                      "additional messages are queued. The broker's Receive Maximum also applies. "
-                      "Default: that of mosquitto_pub 2.0.11 (MOSQ_OPT_SEND_MAXIMUM) and "
-                      "paho.mqtt.python 1.6.1.",
+                      "additional messages are queued. If the broker's Receive Maximum (MQTT 5) is "
+                      "lower, the lower limit applies. The default is the same as in mosquitto_pub "
+                      "2.0.11 (MOSQ_OPT_SEND_MAXIMUM) and paho.mqtt.python 1.6.1.",
                       UintegerValue(20),
                       MakeUintegerAccessor(&MqttClient::m_sendMaximum),
                       MakeUintegerChecker<uint16_t>(1))
         .AddAttribute("ReconnectDelay",
                       "Initial delay before a client reconnects. The delay doubles with each "
-                      "attempt, up to 120 s (attribute MaximumReconnectDelay), and is reset once a "
-                      "connection has been up for 30 s. 0: the client does not reconnect. A client "
-                      "never reconnects after a permanent refusal or a session takeover. The "
-                      "delays are those of paho.mqtt.python 1.6 (client.py, reconnect_delay_set), "
-                      "and the 30 s are from aws-c-mqtt (mqtt5_utils.h).",
+                      "attempt, up to 120 s (the ns-3 attribute MaximumReconnectDelay), and is "
+                      "reset once a connection has been up for 30 s. 0: the client does not "
+                      "reconnect. A client never reconnects after the broker has refused it "
+                      "permanently, or after another client has taken over its session. The delays "
+                      "are those of paho.mqtt.python 1.6 (client.py, reconnect_delay_set), and the "
+                      "reset after 30 s is from aws-c-mqtt (mqtt5_utils.h).",
                       TimeValue(Seconds(1)),
                       MakeTimeAccessor(&MqttClient::m_reconnectDelay),
                       MakeTimeChecker(Time(0)))

@@ -42,12 +42,14 @@ PlatformGateway::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<PlatformGateway>()
             .AddAttribute("BatchSize",
-                          "Maximum number of calls that a gateway combines into one request.",
+                          "Maximum number of calls to the same service that an MQTT gateway "
+                          "combines into one request on the ledger.",
                           UintegerValue(1),
                           MakeUintegerAccessor(&PlatformGateway::m_batchSize),
                           MakeUintegerChecker<uint32_t>(1, 100'000))
             .AddAttribute("BatchTimeout",
-                          "Maximum time that a call waits at a gateway for its batch to fill.",
+                          "Maximum time that a call waits at an MQTT gateway for further calls to "
+                          "fill its batch (see platform.gateways.batchSize).",
                           TimeValue(Seconds(1)),
                           MakeTimeAccessor(&PlatformGateway::m_batchTimeout),
                           MakeTimeChecker(Time()))

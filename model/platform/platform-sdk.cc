@@ -81,9 +81,10 @@ PlatformSdk::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<PlatformSdk>()
             .AddAttribute("OrderReads",
-                          "true: reads are ordered and committed like writes, as in the platform's "
-                          "own SDK (nexus-lab/iot-service-blockchain, sdk/go/contract.go). false: "
-                          "one peer evaluates each read.",
+                          "Whether ledger reads go through the ordering service. true: reads are "
+                          "ordered and committed like writes, as in the SDK of the real IoT "
+                          "service platform (nexus-lab/iot-service-blockchain, "
+                          "sdk/go/contract.go). false: one peer evaluates each read.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&PlatformSdk::m_ordersReads),
                           MakeBooleanChecker())

@@ -29,14 +29,15 @@ ServiceApplication::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<ServiceApplication>()
             .AddAttribute("ResponseTimeout",
-                          "Timeout for the response to a request. Source: "
-                          "nexus-lab/iot-service-blockchain-samples, parrot.",
+                          "Timeout for the response to a request. Source: the sample application "
+                          "parrot in nexus-lab/iot-service-blockchain-samples.",
                           TimeValue(Seconds(60)),
                           MakeTimeAccessor(&ServiceApplication::m_responseTimeout),
                           MakeTimeChecker(MilliSeconds(1)))
             .AddAttribute("RefreshInterval",
-                          "How long an application caches a service that it has found in the "
-                          "registry. 0: it looks the service up before each request.",
+                          "How long an application caches the result of looking up a service in "
+                          "the ledger's service registry. 0: the application looks the service up "
+                          "before each request.",
                           TimeValue(Time()),
                           MakeTimeAccessor(&ServiceApplication::m_refreshInterval),
                           MakeTimeChecker(Time()))

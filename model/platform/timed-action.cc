@@ -29,13 +29,14 @@ TimedAction::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<TimedAction>()
             .AddAttribute("ComputeTime",
-                          "Mean CPU time per request, on a core of speed 1.",
+                          "Mean CPU time that the device spends on each request, at the reference "
+                          "CPU speed (hosts.*.speed = 1).",
                           TimeValue(Time()),
                           MakeTimeAccessor(&TimedAction::m_computeTime),
                           MakeTimeChecker(Time()))
             .AddAttribute("ActTime",
-                          "Mean time that the device takes to act on a request, in addition to "
-                          "computeTime. It uses no CPU.",
+                          "Mean duration of the physical action that a request triggers, such as "
+                          "opening a lock. This time is added to computeTime, and uses no CPU.",
                           TimeValue(Time()),
                           MakeTimeAccessor(&TimedAction::m_actTime),
                           MakeTimeChecker(Time()))

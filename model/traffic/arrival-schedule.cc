@@ -44,24 +44,26 @@ ArrivalSchedule::GetTypeId()
                           MakeStringAccessor(&ArrivalSchedule::m_arrivals),
                           MakeStringChecker())
             .AddAttribute("Interval",
-                          "Time between two messages or requests. With poisson arrivals, it is the "
-                          "mean.",
+                          "Time between two messages or requests. With poisson arrivals, this "
+                          "value is the mean time between them.",
                           TimeValue(Seconds(10)),
                           MakeTimeAccessor(&ArrivalSchedule::m_interval),
                           MakeTimeChecker(MicroSeconds(1)))
             .AddAttribute("Jitter",
-                          "Maximum random delay of each message or request, drawn uniformly "
-                          "(periodic arrivals).",
+                          "Maximum random delay of each message or request, drawn uniformly. "
+                          "Jitter applies only to periodic arrivals.",
                           TimeValue(Time()),
                           MakeTimeAccessor(&ArrivalSchedule::m_jitter),
                           MakeTimeChecker(Time()))
             .AddAttribute("BurstLength",
-                          "Mean duration of a burst (arrivals: bursts).",
+                          "Mean duration of a burst of messages or requests. This key applies only "
+                          "with arrivals: bursts.",
                           TimeValue(Minutes(1)),
                           MakeTimeAccessor(&ArrivalSchedule::m_burstLength),
                           MakeTimeChecker(MicroSeconds(1)))
             .AddAttribute("Pause",
-                          "Mean pause between two bursts (arrivals: bursts).",
+                          "Mean pause between two bursts of messages or requests. This key applies "
+                          "only with arrivals: bursts.",
                           TimeValue(Minutes(9)),
                           MakeTimeAccessor(&ArrivalSchedule::m_pause),
                           MakeTimeChecker(Time()));

@@ -17,26 +17,32 @@ CaliperRow::Describe()
     using Row = CaliperRow;
     // clang-format off
     static const auto table = DescribeTable("caliper", ResultTable::Join::APPEND,
-        "One row per round of the workload, except those with report: false, with the columns of a "
-        "Caliper report. A transaction that is retried counts once. A value that is not defined is "
-        "empty.", {
+        "One row per round of the workload, with the columns of a Caliper report. Rounds that set "
+        "report: false are omitted. A transaction that is retried counts once. A cell is empty if "
+        "its value cannot be computed.", {
         AsInteger(Column("run", &Row::run, "", "Number of the run.")),
         Column("Name", &Row::name, "", "Label of the round."),
         Column("Succ", &Row::succeeded, "", "Number of successful transactions."),
         Column("Fail", &Row::failed, "", "Number of failed transactions."),
         Column("Asked Rate (TPS)", &Row::askedRate, "1/s",
-            "Target rate of the controller; not a column of Caliper. Empty for replay-rate and "
-            "for controllers that react to responses (fixed-load, maximum-rate, closed-loop)."),
+            "Target send rate of the round's rate controller. Caliper's own report does not have "
+            "this column. Empty for the controller replay-rate and for controllers that react to "
+            "responses (fixed-load, maximum-rate, closed-loop)."),
         Column("Send Rate (TPS)", &Row::sendRate, "1/s",
-            "(Succ + Fail) / (last create time - first create time)."),
+            "Number of transactions (Succ + Fail), divided by the time from the creation of the "
+            "first transaction to the creation of the last."),
         Column("Max Latency (s)", &Row::maxLatency, "s",
-            "Maximum of finish time - create time, over successful transactions."),
+            "Maximum latency of the successful transactions, each measured from its creation until "
+            "it finished."),
         Column("Min Latency (s)", &Row::minLatency, "s",
-            "Minimum of finish time - create time, over successful transactions."),
+            "Minimum latency of the successful transactions, each measured from its creation until "
+            "it finished."),
         Column("Avg Latency (s)", &Row::meanLatency, "s",
-            "Mean of finish time - create time, over successful transactions."),
+            "Mean latency of the successful transactions, each measured from its creation until it "
+            "finished."),
         Column("Throughput (TPS)", &Row::throughput, "1/s",
-            "(Succ + Fail) / (last finish time - first create time)."),
+            "Number of transactions (Succ + Fail), divided by the time from the creation of the "
+            "first transaction until the last one finished."),
     });
     // clang-format on
     return table;

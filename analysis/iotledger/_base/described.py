@@ -59,8 +59,8 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
             "node": "a node or a site of the scenario",
             "fields": "until from oneWay",
             "help": (
-                "The network drops all traffic between these nodes and the others. Each group stays connected "
-                "within itself, and no node is notified."),
+                "The network drops all traffic between the selected nodes and the other nodes. Nodes on the same "
+                "side of the partition can still reach each other, and no node is notified."),
         },
     },
     "degrade": {
@@ -77,8 +77,8 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
             "node": "a node of the scenario",
             "fields": "until",
             "help": (
-                "The node's programs stop, as with SIGSTOP, and continue at until. Their connections stay open, "
-                "and the kernel accepts new ones."),
+                "The node's programs stop, as with SIGSTOP, and continue at the time given in the field until. "
+                "The programs' connections stay open, and the kernel still accepts new connections."),
         },
     },
     "crash": {
@@ -86,15 +86,17 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
             "node": "a node of the scenario",
             "fields": "until",
             "help": (
-                "All programs on the node stop immediately, as with SIGKILL, and keep only their state on disk. "
-                "The field until sets when they restart."),
+                "All programs on the node stop immediately, as with SIGKILL, and lose all state that is not on "
+                "disk. The field until sets when the programs restart."),
         },
     },
     "restart": {
         "": {
             "node": "a node of the scenario",
             "fields": "",
-            "help": "The programs of a crashed node restart. If the node is running, its programs crash first.",
+            "help": (
+                "The programs of a crashed node restart. If the node is still running, its programs crash and "
+                "then restart."),
         },
     },
     "add-consenter": {
@@ -108,15 +110,17 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
         "section fabric": {
             "node": "an orderer or leader",
             "fields": "lie until",
-            "help": "An orderer deceives peers, clients or other orderers. The field lie selects its behavior.",
+            "help": (
+                "An orderer deceives peers, clients or other orderers. The field named lie selects how the "
+                "orderer misbehaves."),
         },
         "section keyVerification": {
             "node": "",
             "fields": "broker devices target victims forgeAnswers",
             "help": (
-                "Some devices answer Check (the key matches) to every verification request, even if their copy of"
-                " the key differs. Or: With broker: true, the broker distributes the attacker's key instead of a "
-                "device's key."),
+                "Compromised devices confirm every key that they are asked to verify (they answer Check), even if"
+                " their own copy of the key differs. Or: If the field broker is true, the broker distributes the "
+                "attacker's public key in place of a device's public key."),
         },
     },
     "expire": {
@@ -165,14 +169,14 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
         "section keyVerification": {
             "node": "",
             "fields": "device target topic replacement",
-            "help": "A device's copy of a public key is replaced.",
+            "help": "An attacker replaces the copy of a public key that one device stores.",
         },
     },
     "sybil": {
         "section keyVerification": {
             "node": "",
             "fields": "devices answer",
-            "help": "An attacker registers fake devices.",
+            "help": "An attacker registers fake devices, which then answer key verification requests.",
         },
     },
     "flood": {
@@ -194,8 +198,8 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
             "node": "an application",
             "fields": "after",
             "help": (
-                "An application reads the access tokens of other viewers from the ledger, and uses them to play "
-                "their streams."),
+                "A malicious application reads the access tokens of other viewers from the ledger, and uses the "
+                "tokens to watch those viewers' video streams."),
         },
     },
     "alter-data": {
@@ -211,8 +215,8 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
 TABLES: dict[str, dict[str, Any]] = {
     "balance": {
         "row": (
-            "One row per group of publishers, subscriber, outcome, cause and node. The table accounts for every "
-            "MQTT message of the run, once for each of its subscribers."),
+            "Counts of MQTT messages, with one row per combination of publisher group, subscriber, outcome, cause"
+            " and node. Every message of the run is counted once for each of its subscribers."),
         "join": "add-counts",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -221,40 +225,51 @@ TABLES: dict[str, dict[str, Any]] = {
                 "text", "",
                 "Client identifier of the subscriber, or the filter of a shared subscription. Empty if there is "
                 "no subscriber."),
-            "outcome": ("text", "", "ok, lost, in-flight (at the end of the run) or no-subscriber."),
+            "outcome": (
+                "text", "",
+                "What happened to the messages: ok (delivered), lost, in-flight (still queued or in transit at "
+                "the end of the run) or no-subscriber (no client subscribes to the topic)."),
             "cause": (
                 "text", "",
-                "Why the messages were lost, or what blocks them if they are in flight. Otherwise empty."),
+                "Why the messages were lost, or what blocks them if they are in flight. Empty if they are neither"
+                " lost nor blocked."),
             "node": (
                 "text", "",
-                "The client on whose connection the messages were lost or are blocked. Otherwise empty."),
+                "The client on whose connection the messages were lost or are blocked. Empty if they are neither "
+                "lost nor blocked."),
             "count": ("integer", "", "Number of messages."),
         },
     },
     "blocks": {
         "row": (
-            "One row per block, in order of channel and number. A time is empty if the block did not reach that "
-            "stage."),
+            "One row per block, in order of channel and number. A time column is empty if the block did not reach"
+            " the stage that the column records."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
             "channel": ("text", "", "Channel of the block."),
             "number": ("integer", "", "Block number; block 0 is the channel configuration."),
-            "reason": ("text", "", "Why the block was cut: count, bytes, timeout, oversize or config."),
+            "reason": (
+                "text", "",
+                "Why the block was cut: count (it reached MaxMessageCount), bytes (it reached its size limit), "
+                "timeout (the batch timeout expired), oversize (a transaction exceeded PreferredMaxBytes) or "
+                "config (a configuration update)."),
             "transactions": (
                 "integer", "",
-                "Number of transactions, including invalid ones and those of real programs."),
+                "Number of transactions in the block, including invalid ones and those sent by real programs "
+                "through iot-ledger serve."),
             "bytes": ("integer", "B", "Size of the block at a peer."),
             "cut_s": ("real", "s", "When the leading orderer cut the block."),
-            "agreed_s": ("real", "s", "When the first orderer knew that consensus was reached."),
+            "agreed_s": ("real", "s", "Earliest time at which any orderer knew that the block had reached consensus."),
             "first_commit_s": ("real", "s", "When the first peer had committed the block."),
             "last_commit_s": ("real", "s", "When the last peer had committed the block."),
         },
     },
     "caliper": {
         "row": (
-            "One row per round of the workload, except those with report: false, with the columns of a Caliper "
-            "report. A transaction that is retried counts once. A value that is not defined is empty."),
+            "One row per round of the workload, with the columns of a Caliper report. Rounds that set report: "
+            "false are omitted. A transaction that is retried counts once. A cell is empty if its value cannot be"
+            " computed."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -263,13 +278,28 @@ TABLES: dict[str, dict[str, Any]] = {
             "Fail": ("integer", "", "Number of failed transactions."),
             "Asked Rate (TPS)": (
                 "real", "1/s",
-                "Target rate of the controller; not a column of Caliper. Empty for replay-rate and for "
-                "controllers that react to responses (fixed-load, maximum-rate, closed-loop)."),
-            "Send Rate (TPS)": ("real", "1/s", "(Succ + Fail) / (last create time - first create time)."),
-            "Max Latency (s)": ("real", "s", "Maximum of finish time - create time, over successful transactions."),
-            "Min Latency (s)": ("real", "s", "Minimum of finish time - create time, over successful transactions."),
-            "Avg Latency (s)": ("real", "s", "Mean of finish time - create time, over successful transactions."),
-            "Throughput (TPS)": ("real", "1/s", "(Succ + Fail) / (last finish time - first create time)."),
+                "Target send rate of the round's rate controller. Caliper's own report does not have this column."
+                " Empty for the controller replay-rate and for controllers that react to responses (fixed-load, "
+                "maximum-rate, closed-loop)."),
+            "Send Rate (TPS)": (
+                "real", "1/s",
+                "Number of transactions (Succ + Fail), divided by the time from the creation of the first "
+                "transaction to the creation of the last."),
+            "Max Latency (s)": (
+                "real", "s",
+                "Maximum latency of the successful transactions, each measured from its creation until it "
+                "finished."),
+            "Min Latency (s)": (
+                "real", "s",
+                "Minimum latency of the successful transactions, each measured from its creation until it "
+                "finished."),
+            "Avg Latency (s)": (
+                "real", "s",
+                "Mean latency of the successful transactions, each measured from its creation until it finished."),
+            "Throughput (TPS)": (
+                "real", "1/s",
+                "Number of transactions (Succ + Fail), divided by the time from the creation of the first "
+                "transaction until the last one finished."),
         },
     },
     "conflicts": {
@@ -277,27 +307,30 @@ TABLES: dict[str, dict[str, Any]] = {
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
-            "time_s": ("real", "s", "When the client was notified."),
+            "time_s": ("real", "s", "When the client was notified of the conflict."),
             "round": ("text", "", "Round of the transaction, as in transactions.csv."),
             "id": ("integer", "", "Index of the transaction, as in transactions.csv."),
             "attempt": ("integer", "", "Number of the attempt, from 1."),
-            "client": ("text", "", "The sender."),
+            "client": ("text", "", "The client that sent the transaction."),
             "operation": ("text", "", "The operation that the transaction calls."),
             "channel": ("text", "", "Channel of the transaction."),
             "block": ("integer", "", "Number of the block that contains this attempt."),
-            "code": ("text", "", "MVCC_READ_CONFLICT for a key, PHANTOM_READ_CONFLICT for a range."),
+            "code": (
+                "text", "",
+                "Validation code: MVCC_READ_CONFLICT for a conflict on a single key, or PHANTOM_READ_CONFLICT for"
+                " a conflict in a range query."),
             "key": (
                 "text", "",
-                "The key that was read, or the start of the range. A backslash and unprintable bytes are written "
-                "as \\xNN; \\x01 precedes all keys."),
+                "The key that was read, or the start key of the range query. A backslash and unprintable bytes "
+                "are written as \\xNN; \\x01 as a start key means that the range begins before all keys."),
             "range_end": (
                 "text", "",
-                "End of the range, or the last key fetched if the chaincode stopped reading early. Empty for a "
-                "key and for an unbounded range."),
+                "End key of the range query, or the last key fetched if the chaincode stopped reading early. "
+                "Empty for a conflict on a single key, and for a range without an end."),
             "changed_in": (
                 "text", "",
-                "Where the conflicting write was: same-block if the read was still valid at the start of the "
-                "block, otherwise earlier-block."),
+                "Which block contains the conflicting write: same-block if the value read was still current at "
+                "the start of the transaction's own block, otherwise earlier-block."),
             "collection": (
                 "text", "",
                 "Private data collection of the key. Empty for the public state. Blocks contain only the hash of "
@@ -305,7 +338,9 @@ TABLES: dict[str, dict[str, Any]] = {
         },
     },
     "deliveries": {
-        "row": "One row per message and subscriber, if the publisher or the subscriber is a programmed device.",
+        "row": (
+            "One row per message and subscriber, if the publisher or the subscriber is a device that runs your "
+            "own program (see the key devices)."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -313,21 +348,22 @@ TABLES: dict[str, dict[str, Any]] = {
             "group": ("text", "", "Group of the publisher."),
             "subscriber": ("text", "", "Client identifier of the subscriber, or the filter of a shared subscription."),
             "topic": ("text", "", "Topic of the message."),
-            "sent_s": ("real", "s", "When publish was called."),
+            "sent_s": ("real", "s", "When the publisher called publish."),
             "latency_s": (
                 "real", "s",
                 "Time from sent_s until the subscriber's client received the message. Empty unless the outcome is"
                 " ok."),
-            "outcome": ("text", "", "As in balance.csv."),
-            "cause": ("text", "", "As in balance.csv."),
+            "outcome": ("text", "", "Same meaning as the column of this name in balance.csv."),
+            "cause": ("text", "", "Same meaning as the column of this name in balance.csv."),
         },
     },
     "devices": {
         "row": (
-            "One row per call of node.record. After the columns below, there is one column for each keyword "
-            "argument that programs pass to node.record. Omitted keywords leave empty cells, and booleans are 0 "
-            "or 1. Such a column has the type text if any cell is not a number as the simulator writes it; "
-            "examples are open, NA, 007 and 1.50."),
+            "One row for each call of node.record by a device program. After the fixed columns, there is one "
+            "column for each keyword argument that programs pass to node.record. Omitted keywords leave empty "
+            "cells, and booleans are 0 or 1. A keyword's column has the type text if any of its cells is not a "
+            "number in the simulator's own format. For example, a cell with open, NA, 007 or 1.50 makes the "
+            "column text."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -343,16 +379,21 @@ TABLES: dict[str, dict[str, Any]] = {
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
-            "time_s": ("real", "s", "When other_peer finished executing the proposal."),
+            "time_s": (
+                "real", "s",
+                "When the disagreeing peer (the column other_peer) finished executing the proposal."),
             "round": (
                 "text", "",
-                "Round of the transaction, as in transactions.csv. This and the next five columns are empty for a"
-                " real program's transaction."),
+                "Round of the transaction, as in transactions.csv. The columns round, id, attempt, client, "
+                "operation and code are empty if a real program sent the transaction through iot-ledger serve."),
             "id": ("integer", "", "Index of the transaction, as in transactions.csv."),
             "attempt": ("integer", "", "Number of the attempt, from 1."),
-            "client": ("text", "", "The sender."),
+            "client": ("text", "", "The client that sent the transaction."),
             "operation": ("text", "", "The operation that the transaction calls."),
-            "code": ("text", "", "How the attempt ended. The code can be VALID if enough other peers agreed."),
+            "code": (
+                "text", "",
+                "Result code of the attempt, as in transactions.csv. Despite the disagreement, the code can be "
+                "VALID if enough other endorsers agreed."),
             "transaction": ("text", "", "The transaction ID."),
             "channel": ("text", "", "Channel of the transaction."),
             "chaincode": ("text", "", "The chaincode that was called."),
@@ -365,18 +406,18 @@ TABLES: dict[str, dict[str, Any]] = {
                 "the read set, so the peers may have read different values."),
             "difference": (
                 "text", "",
-                "The first part of the results that differs, in this order: read-version, range-results, status, "
-                "written-value or private-hash, written-keys, key-policy, read-keys, range-bounds, event, "
-                "response, chaincode-version, other."),
+                "Kind of the first difference between the two endorsers' results. The kinds are checked in this "
+                "order: read-version, range-results, status, written-value or private-hash, written-keys, "
+                "key-policy, read-keys, range-bounds, event, response, chaincode-version, other."),
             "namespace": (
                 "text", "",
                 "The chaincode that owns the key. Empty if the difference is in a status, an event or a response."),
             "collection": ("text", "", "The key's private data collection. Empty for the public state."),
             "key": (
                 "text", "",
-                "The key, the start of the range or the name of the event, escaped as in conflicts.csv and "
-                "clipped to 200 bytes. A key in a private data collection appears as its hash, unless it is an "
-                "argument of the call."),
+                "Where the results differ: the key, the start key of the range query, or the name of the "
+                "chaincode event. The text is escaped as in conflicts.csv and clipped to 200 bytes. A key in a "
+                "private data collection appears as its hash, unless it is an argument of the call."),
             "peer": ("text", "", "The peer that executed the proposal first."),
             "height": ("integer", "", "Number of blocks in the first peer's ledger when it executed the proposal."),
             "value": (
@@ -385,27 +426,33 @@ TABLES: dict[str, dict[str, Any]] = {
                 "used. At most 80 bytes around the first difference are shown, escaped as in the column key."),
             "other_peer": ("text", "", "The peer whose result differs."),
             "other_height": ("integer", "", "Number of blocks in the other peer's ledger."),
-            "other_value": ("text", "", "The corresponding value on other_peer."),
+            "other_value": (
+                "text", "",
+                "What the disagreeing peer (the column other_peer) has in place of the content of the column "
+                "value."),
             "differences": ("integer", "", "Total number of differences between the two results."),
         },
     },
     "events": {
         "row": (
-            "One row per fault, attack, detection, lost connection, election, abandoned wait or line that a "
-            "device logged. The columns after detail are the event's fields, and are empty if the event has no "
-            "such field."),
+            "One row per event: a fault, an attack, the detection of an attack, a lost connection, a leader "
+            "election, a wait that timed out, or a line that a device logged. The columns that follow the column "
+            "detail are the event's fields, and are empty if the event has no such field."),
         "join": "by-time",
         "columns": {
             "run": ("integer", "", "Number of the run."),
             "time_s": (
                 "real", "s",
-                "When the event happened. An event that sums up a round or a run is written at its end."),
-            "node": ("text", "", "Node at which it happened, or run for the run as a whole."),
+                "When the event happened. An event that summarizes a workload round or a run has the time at "
+                "which that round or run ended."),
+            "node": (
+                "text", "",
+                "Node at which the event happened. The value run marks an event of the simulation as a whole."),
             "event": ("text", "", "Name of the event."),
             "detail": (
                 "text", "",
                 "Human-readable description; its wording may change. Control characters are replaced by spaces, "
-                "here and in the fields."),
+                "in this column and in the columns after it."),
             "peer": (
                 "text", "",
                 "The other end of a connection. An identifier that a spreadsheet might interpret as a formula is "
@@ -415,8 +462,8 @@ TABLES: dict[str, dict[str, Any]] = {
                 "Channel of the ledger. A name that a spreadsheet might interpret as a formula is prefixed with "
                 "the word channel."),
             "round": ("text", "", "Label of the round, as in transactions.csv."),
-            "count": ("integer", "", "Count that the event reports."),
-            "seconds": ("real", "s", "Duration that the event reports."),
+            "count": ("integer", "", "A count whose meaning depends on the event, such as a number of lost messages."),
+            "seconds": ("real", "s", "A duration whose meaning depends on the event, such as a recovery time."),
             "code": ("text", "", "Validation code or gRPC status of a transaction."),
             "cause": (
                 "text", "",
@@ -425,89 +472,100 @@ TABLES: dict[str, dict[str, Any]] = {
         },
     },
     "guests": {
-        "row": "One row per connection of a real program, in a run that was served or replayed.",
+        "row": (
+            "One row per connection of a real program to the simulation. The table is written by iot-ledger "
+            "serve, and when the recording of such a run is replayed."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
             "connection": ("integer", "", "Number of the connection in order of opening, from 1."),
             "protocol": ("text", "", "Protocol of the port: mqtt, fabric (a peer), orderer or ca."),
-            "node": ("text", "", "The simulated node from which the connection starts."),
+            "node": ("text", "", "The simulated node (a guest node) that stands in for the real program."),
             "server": ("text", "", "The server that the connection leads to, or the word real for a real broker."),
             "opened_s": ("real", "s", "When the connection was opened."),
-            "ended_s": ("real", "s", "When it ended."),
+            "ended_s": ("real", "s", "When the connection ended."),
             "end": (
                 "text", "",
-                "How the connection ended: closed (by the program), closed-by-simulation, refused, timed-out, "
-                "crashed (the guest node), broken-off (at a limit) or open (at the end of the run)."),
-            "from_program_bytes": ("integer", "B", "Sent by the real program."),
-            "to_program_bytes": ("integer", "B", "Sent to the real program."),
+                "How the connection ended: closed (by the real program), closed-by-simulation, refused, "
+                "timed-out, crashed (the node that stands in for the program crashed), broken-off (aborted, as "
+                "when a resource limit is reached) or open (still open at the end of the run)."),
+            "from_program_bytes": ("integer", "B", "Bytes that the real program sent."),
+            "to_program_bytes": ("integer", "B", "Bytes that were sent to the real program."),
         },
     },
     "handshakes": {
         "row": (
-            "With results.handshakes, one row per TLS handshake that an MQTT broker completed. A client whose "
-            "attempts were still failing when the run ended has a final row of the kind failed."),
+            "One row per TLS handshake that an MQTT broker completed, if results.handshakes is true. A client "
+            "whose attempts were still failing when the run ended has a final row with the value failed in the "
+            "column kind."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
-            "node": ("text", "", "The broker. Empty if the kind is failed."),
+            "node": ("text", "", "The broker. Empty if the handshake failed."),
             "client": ("text", "", "The client's node."),
-            "kind": ("text", "", "full, resumed or failed."),
+            "kind": ("text", "", "Kind of handshake: full, resumed (with a session ticket) or failed."),
             "start_s": ("real", "s", "When the client started its last attempt to connect."),
             "latency_s": (
                 "real", "s",
                 "Time from start_s until the broker accepted the client, including TCP's handshake. Empty if the "
-                "kind is failed."),
+                "handshake failed."),
             "rx_bytes": (
                 "integer", "B",
-                "Bytes of the TLS records that the broker received, including session tickets. Empty if the kind "
-                "is failed."),
+                "Bytes of the TLS records that the broker received, including session tickets. Empty if the "
+                "handshake failed."),
             "tx_bytes": (
                 "integer", "B",
-                "Bytes of the TLS records that the broker sent, including session tickets. Empty if the kind is "
-                "failed."),
-            "attempts": ("integer", "", "The client's connection attempts since its previous row."),
+                "Bytes of the TLS records that the broker sent, including session tickets. Empty if the handshake"
+                " failed."),
+            "attempts": (
+                "integer", "",
+                "Number of connection attempts that the client made since its previous row in this table."),
         },
     },
     "load": {
         "row": (
-            "One row per sample, kind of resource and role. Each row summarizes all nodes of the role. Idle "
-            "resources have no row."),
+            "One row per combination of sampling interval, kind of resource and node role (such as peer or "
+            "broker). Each row summarizes all nodes with that role. Idle resources have no row."),
         "join": "busiest",
         "columns": {
             "run": ("integer", "", "Number of the run."),
-            "begin_s": ("real", "s", "Start of the sample."),
-            "time_s": ("real", "s", "End of the sample."),
+            "begin_s": ("real", "s", "Start of the sampling interval."),
+            "time_s": ("real", "s", "End of the sampling interval."),
             "kind": (
                 "text", "",
                 "The resource: cpu (all cores of a host, averaged), thread (a program's busiest thread on a "
                 "multicore host), disk, sending or receiving (the directions of a node's link), trunk (one "
                 "direction of a link between switches), inbox (packets that a broker has not read yet) or outbox "
                 "(QoS 1 and 2 messages queued at a broker because a connected client's in-flight window is full)."
-                " CouchDB adds two kinds: couchdb (its share of a host's cores) and commit (a peer's validation "
-                "and commit of blocks, one at a time)."),
+                " CouchDB adds two kinds: couchdb (the share of a host's cores that CouchDB uses) and commit (a "
+                "peer's pipeline that validates and commits one block at a time)."),
             "role": ("text", "", "Role of the nodes."),
-            "node": ("text", "", "The busiest node during the sample. Empty if none was busy."),
+            "node": (
+                "text", "",
+                "The node of this role with the highest utilization during the sampling interval. Empty if no "
+                "node was busy."),
             "busy": ("real", "", "Utilization of the resource at the busiest node, from 0 to 1."),
             "queue": ("text", "", "The node with the longest queueing delay at time_s. Empty if nothing waited."),
             "wait_s": (
                 "real", "s",
-                "Queueing delay of the node in the column queue. For a core, disk or link, it is how long a new "
-                "task or packet would have to wait, even if the run ends before then. For an inbox or outbox, it "
-                "is the age of the oldest message."),
+                "Queueing delay at the node that the column queue names. For a core, disk or link, the delay is "
+                "how long a new task or packet would have to wait, even if the run ends before then. For a "
+                "broker's message queues (the kinds inbox and outbox), the delay is the age of the oldest "
+                "message."),
         },
     },
     "messages": {
         "row": (
-            "With --messages, one row per MQTT PUBLISH that carries an MTP or SSCP message from a device to the "
-            "broker, or from the broker to a device, in the order in which the receivers read them."),
+            "One row per MQTT PUBLISH of the key verification protocols MTP and SSCP, from a device to the broker"
+            " or from the broker to a device. The rows are in the order in which the receivers read the messages."
+            " The table is written only with the option --messages."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
             "sent_s": ("real", "s", "When the message was written to the connection."),
             "received_s": ("real", "s", "When the message had arrived completely."),
-            "from": ("text", "", "The sender."),
-            "to": ("text", "", "The receiver."),
+            "from": ("text", "", "The node that sent the message."),
+            "to": ("text", "", "The node that received the message."),
             "topic": ("text", "", "MQTT topic."),
             "message": (
                 "text", "",
@@ -518,62 +576,73 @@ TABLES: dict[str, dict[str, Any]] = {
                 "second exchange of device 1."),
             "detail": (
                 "text", "",
-                "Depends on the message type: the key's owner, the topic, the recipient of data, or the "
-                "responding device and its answer (Check or Error)."),
+                "What the message concerns, depending on its type: the key's owner, the topic, the recipient of "
+                "data, or the responding device and its answer. The answer is Check (the key matches) or Error "
+                "(the key differs)."),
             "bytes": ("integer", "B", "Size of the MQTT packet."),
         },
     },
     "operations": {
         "row": (
-            "One row per key verification operation, and per result of an attack from a separate attacker node. "
-            "The five stages add up to the latency exactly: they are measured hop by hop along the path that "
-            "finished last."),
+            "One row per operation of the key verification protocols, and one per accepted or refused attempt of "
+            "an attacker node. The five stages (keygen_s, crypto_s, network_s, broker_s and device_s) add up to "
+            "the latency exactly. The stages are measured along the operation's critical path, which is the chain"
+            " of messages that finished last."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
-            "protocol": ("text", "", "mtp or sscp."),
+            "protocol": ("text", "", "Key verification protocol: mtp or sscp."),
             "operation": (
                 "text", "",
-                "register, pubcheck, datasend, topic-register, topic-subscribe, topic-send, or the type of an "
-                "attack."),
+                "Type of the operation: register (a device registers its public key), pubcheck (a sender verifies"
+                " a key), datasend (a sender sends encrypted data), topic-register, topic-subscribe, topic-send, "
+                "or the type of an attack."),
             "id": ("integer", "", "Number of the operation in order of start, from 1."),
             "source": ("text", "", "The device that started the operation, or the attacker."),
             "target": (
                 "text", "",
-                "The device or topic that the operation concerns, or the word all. For an attack, the victim."),
+                "The device or topic that the operation concerns, or the word all. For an attack, this column "
+                "names the victim."),
             "devices": (
                 "integer", "",
-                "Number of devices that take part, including the source. For topic-register, the number of "
-                "devices that receive the broadcast."),
+                "Number of devices that take part, including the source. For the operation topic-register, this "
+                "column counts the devices to which the broker announces the topic's key."),
             "start_s": ("real", "s", "When the operation started."),
-            "end_s": ("real", "s", "When it ended."),
+            "end_s": ("real", "s", "When the operation ended."),
             "latency_s": ("real", "s", "Time from start_s to end_s; 0 for an attack."),
-            "outcome": ("text", "", "ok, mismatch, timeout or undeliverable. For an attack, accepted or refused."),
+            "outcome": (
+                "text", "",
+                "How the operation ended: ok, mismatch (verification found a different key), timeout or "
+                "undeliverable (the data could not be sent or did not arrive). The outcome of an attack is "
+                "accepted or refused."),
             "keygen_s": (
                 "real", "s",
-                "Part of the latency spent generating key pairs (with SSCP, also at the broker)."),
+                "Part of the latency spent generating key pairs (with the protocol SSCP, this includes the "
+                "broker's time)."),
             "crypto_s": (
                 "real", "s",
-                "Part of the latency spent encrypting and decrypting (with SSCP, also at the broker)."),
+                "Part of the latency spent encrypting and decrypting (with the protocol SSCP, this includes the "
+                "broker's time)."),
             "network_s": (
                 "real", "s",
                 "Part of the latency spent in transit, including time queued in connections and time waiting for "
                 "an answer that never arrives."),
             "broker_s": ("real", "s", "Part of the latency spent in the broker's queue and processing."),
             "device_s": ("real", "s", "Part of the latency spent in the devices' queues and other processing."),
-            "replies": ("integer", "", "Number of answers to a verification."),
+            "replies": ("integer", "", "Number of answers that the sender received to its key verification request."),
             "mismatches": (
                 "integer", "",
                 "Number of answers that reported a different key, plus one if the sender's verification strategy "
                 "found a difference itself."),
             "bytes": (
                 "integer", "B",
-                "Bytes of the operation's MQTT packets (or TLS records) to and from the broker. An announcement "
-                "of several keys counts toward the first key's registration."),
+                "Bytes of the operation's MQTT packets (or TLS records) to and from the broker. If the broker "
+                "announces several keys in one message, that message's bytes count toward the registration of the"
+                " first key."),
         },
     },
     "publishes": {
-        "row": "One row per message that a programmed device published.",
+        "row": "One row per message published by a device that runs your own program (see the key devices).",
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -582,12 +651,14 @@ TABLES: dict[str, dict[str, Any]] = {
             "topic": ("text", "", "Topic of the message."),
             "qos": ("integer", "", "Quality of service: 0, 1 or 2."),
             "bytes": ("integer", "B", "Size of the payload."),
-            "start_s": ("real", "s", "When publish was called."),
+            "start_s": ("real", "s", "When the publisher called publish."),
             "latency_s": (
                 "real", "s",
                 "Time until the broker's acknowledgement or, with QoS 0, until the connection accepted the "
                 "message. Empty unless the outcome is ok."),
-            "outcome": ("text", "", "ok, refused, lost or unfinished (still in flight at the end of the run)."),
+            "outcome": (
+                "text", "",
+                "How the publish ended: ok, refused, lost or unfinished (still in flight at the end of the run)."),
         },
     },
     "queries": {
@@ -603,7 +674,9 @@ TABLES: dict[str, dict[str, Any]] = {
             "chaincode": ("text", "", "The chaincode that sent the query."),
             "collection": ("text", "", "The private data collection. Empty for the public state."),
             "function": ("text", "", "The function that the client called."),
-            "query": ("text", "", "The query's selector and sort order. Each value is replaced by ?."),
+            "query": (
+                "text", "",
+                "The query's selector and sort order. Each value in the selector is replaced by a question mark."),
             "index": ("text", "", "Name of the index that CouchDB used. Empty if it used none."),
             "examined": ("integer", "", "Number of documents that CouchDB examined."),
             "returned": ("integer", "", "Number of documents that CouchDB returned."),
@@ -614,16 +687,17 @@ TABLES: dict[str, dict[str, Any]] = {
     },
     "requests": {
         "row": (
-            "One row per service request, in order of completion, with the time of each stage. A time is empty if"
-            " the request did not reach that stage. Without an MQTT gateway, the gateway's stages take no time. A"
-            " retry at another device has its own row."),
+            "One row per service request, in order of completion, with the time of each stage. A time column is "
+            "empty if the request did not reach the stage that the column records. If a request does not pass "
+            "through an MQTT gateway, the gateway's stages have a duration of zero. A request that is retried at "
+            "another device gets a new row."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
             "id": ("text", "", "UUID of the request."),
             "application": ("text", "", "The requesting application, gateway or device."),
-            "provider": ("text", "", "The device that was asked. Empty if there was none."),
-            "service": ("text", "", "Name of the service. Empty if no device was asked."),
+            "provider": ("text", "", "The device to which the request was sent. Empty if no device was found."),
+            "service": ("text", "", "Name of the requested service. Empty if the request was not sent to any device."),
             "attempt": ("integer", "", "Number of the attempt, from 1."),
             "start_s": ("real", "s", "When the application started the request."),
             "broker_s": ("real", "s", "When the MQTT broker received the application's call."),
@@ -631,7 +705,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "forwarded_s": ("real", "s", "When the gateway's batch was full or timed out."),
             "queried_s": (
                 "real", "s",
-                "When the registry had confirmed to the application, or its gateway, that the service exists."),
+                "When the ledger's service registry had confirmed to the application, or its gateway, that the "
+                "service exists."),
             "stored_s": ("real", "s", "When the request's off-chain data, if any, had been stored."),
             "requested_s": ("real", "s", "When the request was endorsed, and submitted for ordering."),
             "request_ordered_s": ("real", "s", "When the orderers had agreed on the request's block."),
@@ -652,20 +727,22 @@ TABLES: dict[str, dict[str, Any]] = {
             "latency_s": ("real", "s", "Time from start_s until the request ended, whatever its outcome."),
             "outcome": (
                 "text", "",
-                "ok (the device carried out the request), refused (it responded with a nonzero status), "
-                "unavailable (the service was not registered), timeout (no response arrived) or failed (a "
-                "transaction failed, or the requester crashed)."),
+                "How the request ended: ok (the device carried out the request), refused (the device responded "
+                "with a nonzero status), unavailable (the service was not registered), timeout (no response "
+                "arrived) or failed (a transaction failed, or the requester crashed)."),
             "code": (
                 "text", "",
-                "The device's status, Fabric's code for the failed transaction, RESPONSE_NOT_FOUND or CRASHED. "
-                "Python reads the column as numbers if it contains only device statuses."),
+                "Result code: the numeric status in the device's response, Fabric's code for a failed "
+                "transaction, RESPONSE_NOT_FOUND or CRASHED. If the column contains only numeric statuses, the "
+                "Python API reads it as numbers instead of text."),
         },
     },
     "resources": {
         "row": (
-            "One row per server and results.interval, covering the time since the node's previous row. Every "
-            "other node has a single row at the end of the run. After 3,600 samples, consecutive samples in which"
-            " all servers were idle share a row, so weight rows by their duration."),
+            "One row per server and sampling interval (results.interval), with the resource usage since the "
+            "server's previous row. Nodes that are not servers have a single row at the end of the run. After "
+            "3,600 samples, consecutive samples in which all servers were idle are merged into one row. When you "
+            "average rows, weight them by their duration."),
         "join": "by-time",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -674,11 +751,11 @@ TABLES: dict[str, dict[str, Any]] = {
             "node": ("text", "", "Name of the node or process."),
             "role": (
                 "text", "",
-                "Role of the node. A programmed device's role is the name of its group. The role system stands "
-                "for a host's background load."),
+                "Role of the node. For a device that runs your own program, the role is the name of its group. "
+                "Rows with the role named system report a host's background load."),
             "cpu_util": (
                 "real", "",
-                "CPU utilization of the host, from 0 to 1, including everything else that runs on it."),
+                "CPU utilization of the host, from 0 to 1, including all other nodes and processes on that host."),
             "rx_bytes": ("integer", "B", "Bytes received on the node's links, including link headers."),
             "tx_bytes": ("integer", "B", "Bytes sent on the node's links, including link headers."),
             "disk_write_bytes": ("integer", "B", "Bytes that the node itself wrote to disk."),
@@ -687,28 +764,33 @@ TABLES: dict[str, dict[str, Any]] = {
                 "integer", "B",
                 "Memory in use at time_s: public keys, ledger, world state, queued messages and connection "
                 "buffers."),
-            "process_cpu_s": ("real", "s", "CPU time of the node's own processes. Empty if it has none."),
+            "process_cpu_s": (
+                "real", "s",
+                "CPU time of the node's own processes. Empty if the node has no process of its own."),
             "idle_j": (
                 "real", "J",
-                "Energy at the host's idle power, including while a program is down. Empty if that power is "
-                "unknown."),
+                "Energy that the host consumes at its idle power, which it also draws while a program is down. "
+                "Empty if the idle power is unknown."),
             "busy_j": (
                 "real", "J",
-                "Additional energy of busy cores. On a shared host, busy_j and idle_j are divided equally among "
-                "the nodes. Empty if that power is unknown."),
+                "Energy that busy cores consume in addition to idle_j. On a shared host, busy_j and idle_j are "
+                "divided equally among the nodes. Empty if the power of a busy core is unknown."),
             "radio_j": (
                 "real", "J",
                 "Energy of the radio, computed from the link profile. Without a link profile, the value is "
-                "computed from the host's energy per byte, and excludes listening. Empty if neither is known."),
+                "computed from the host's energy per byte, and excludes the energy that the radio spends "
+                "listening. Empty if neither a link profile nor the energy per byte is known."),
             "energy_j": ("real", "J", "Sum of idle_j, busy_j and radio_j. Empty unless idle_j and busy_j are known."),
             "measured_s": (
                 "real", "s",
-                "Length of the sampling interval, excluding time in which the run only waited for a timeout. "
-                "Means ignore rows in which this length is 0."),
+                "Length of the sampling interval, excluding time in which the simulation did nothing but wait for"
+                " a timeout to expire. Rows in which this length is 0 are left out of the reported averages."),
         },
     },
     "streams": {
-        "row": "One row per viewing of a live stream. A time is empty if the viewing did not reach that stage.",
+        "row": (
+            "One row for each time that a viewer requests a live video stream (a viewing). A time column is empty"
+            " if the viewing did not reach the stage that the column records."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -720,22 +802,25 @@ TABLES: dict[str, dict[str, Any]] = {
             "shown_s": ("real", "s", "When the player had buffered enough and showed the first frame."),
             "end_s": ("real", "s", "When the viewer left or the viewing failed."),
             "latency_s": ("real", "s", "Time from start_s to shown_s."),
-            "behind_s": ("real", "s", "Time from capture to display of the last frame."),
+            "behind_s": (
+                "real", "s",
+                "Lag behind the camera: the time from the capture of the last frame shown until its display."),
             "stalls": ("integer", "", "How often playback stalled."),
             "stalled_s": ("real", "s", "Total duration of the stalls."),
-            "missed": ("integer", "", "Number of frames dropped on the way."),
-            "bytes": ("integer", "B", "Size of the frames shown."),
+            "missed": ("integer", "", "Number of frames that were dropped between the camera and the viewer."),
+            "bytes": ("integer", "B", "Total size of the frames that the player showed."),
             "outcome": (
                 "text", "",
-                "ok, denied (the viewer received no token), refused (by the server), cut (the stream or the "
-                "connection ended) or blank (the viewer left before the first frame)."),
+                "How the viewing ended: ok, denied (the viewer received no token), refused (by the server), cut "
+                "(the stream or the connection ended) or blank (the viewer left before the first frame)."),
             "detail": ("text", "", "The reason for the outcome."),
         },
     },
     "telemetry": {
         "row": (
-            "One row per message and subscriber, for the publishers in the section traffic. The three stages add "
-            "up to the latency, and a stage is empty if the message did not complete it."),
+            "One row per message and subscriber, for the publishers in the scenario's traffic section. The three "
+            "stages (to_broker_s, in_broker_s and to_subscriber_s) add up to the latency. A stage's column is "
+            "empty if the message did not complete that stage."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -747,50 +832,59 @@ TABLES: dict[str, dict[str, Any]] = {
             "sent_s": ("real", "s", "When the message was published."),
             "received_s": ("real", "s", "When the message first arrived. Empty unless the outcome is ok."),
             "latency_s": ("real", "s", "Time from sent_s to received_s. Empty unless the outcome is ok."),
-            "outcome": ("text", "", "ok, lost or in-flight (at the end of the run)."),
+            "outcome": (
+                "text", "",
+                "What happened to the message: ok (delivered), lost, or in-flight (still queued or in transit at "
+                "the end of the run)."),
             "to_broker_s": (
                 "real", "s",
-                "First stage: from publishing until the complete message first reaches the publisher's broker. "
-                "Includes the publisher's waits for a connection, for a free slot in its in-flight window, and "
-                "for TCP retransmissions."),
+                "First stage of the latency: from publishing until the complete message first reaches the "
+                "publisher's broker. This stage includes the publisher's waits for a connection, for a free slot "
+                "in its in-flight window, and for TCP retransmissions."),
             "in_broker_s": (
                 "real", "s",
-                "Second stage: until a broker writes the message to the subscriber's connection for the last "
-                "time. Includes bridge forwarding and the subscriber's queue. Also includes waiting for the "
-                "broker's CPU, an offline subscriber or a QoS 2 PUBREL."),
+                "Second stage of the latency: from the message's arrival at the broker until a broker sends it to"
+                " the subscriber. If the message is sent more than once, the last time counts. This stage "
+                "includes forwarding over bridges and the time in the broker's queue for the subscriber. The "
+                "stage also includes waiting for the broker's CPU, for an offline subscriber, or for a QoS 2 "
+                "PUBREL."),
             "to_subscriber_s": (
                 "real", "s",
-                "Third stage: until the subscriber's application receives the message. At QoS 2, includes the "
-                "round trip until the broker's PUBREL arrives."),
+                "Third stage of the latency: from when the broker sends the message until the subscriber's "
+                "application receives it. At QoS 2, this stage includes the round trip until the broker's PUBREL "
+                "arrives."),
             "cause": ("text", "", "Why the message has not arrived, as in balance.csv."),
         },
     },
     "transactions": {
         "row": (
-            "One row per transaction or query of a simulated client, in order of completion. A time is empty if "
-            "the transaction did not reach that stage. For a retried transaction, submit_s and latency_s cover "
-            "all attempts, and the other columns describe the last one."),
+            "One row per transaction or query of a simulated client, in order of completion. A time column is "
+            "empty if the transaction did not reach the stage that the column records. For a retried transaction,"
+            " submit_s and latency_s cover all attempts, and the other columns describe the last one."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
             "round": (
                 "text", "",
-                "Label of the round. For a transaction outside the workload, the section that sent it: platform, "
-                "devices or keyVerification."),
+                "Label of the round. For a transaction that is not part of the workload, this column names the "
+                "scenario section whose node sent it: platform, devices or keyVerification."),
             "id": ("integer", "", "Index of the transaction in the round, from 0."),
-            "client": ("text", "", "The sender."),
+            "client": ("text", "", "The client that sent the transaction."),
             "operation": ("text", "", "The operation that the transaction calls."),
-            "kind": ("text", "", "write (ordered) or read (evaluated by one peer)."),
+            "kind": (
+                "text", "",
+                "Kind of call: write (a transaction that is ordered) or read (a query that one peer evaluates)."),
             "submit_s": ("real", "s", "When the client started the transaction."),
-            "endorsed_s": ("real", "s", "When Endorse returned."),
+            "endorsed_s": ("real", "s", "When the client's Endorse call returned."),
             "ordered_s": (
                 "real", "s",
-                "When Submit was acknowledged. With Raft, the leader has the transaction, but can still lose it. "
-                "With BFT, a quorum of orderers has it."),
+                "When the client's Submit call was acknowledged. With Raft, the acknowledgement means that the "
+                "leader has received the transaction, which can still be lost. With BFT, it means that a quorum "
+                "of orderers has received the transaction."),
             "committed_s": (
                 "real", "s",
-                "When CommitStatus returned or, with fabric-network, the commit event arrived. That event can "
-                "arrive before Submit is acknowledged."),
+                "When the client's CommitStatus call returned or, with the SDK fabric-network, when the commit "
+                "event arrived. The commit event can arrive before Submit is acknowledged."),
             "end_s": ("real", "s", "When the transaction ended."),
             "latency_s": ("real", "s", "Time from submit_s to end_s."),
             "block": (
@@ -798,38 +892,46 @@ TABLES: dict[str, dict[str, Any]] = {
                 "Number of the transaction's block in its channel. Empty if committed_s is empty."),
             "code": (
                 "text", "",
-                "VALID or another TxValidationCode for a write, OK for a read, or the gRPC status of the call "
-                "that failed."),
+                "Result code: VALID or another TxValidationCode for a write, OK for a read, or the gRPC status of"
+                " the call that failed."),
             "envelope_bytes": ("integer", "B", "Size of the submitted transaction."),
             "proposal_bytes": ("integer", "B", "Size of the signed proposal."),
             "response_bytes": ("integer", "B", "Size of the chaincode's response."),
-            "attempts": ("integer", "", "Number of attempts: 1, unless the workload sets conflictRetries."),
+            "attempts": (
+                "integer", "",
+                "Number of attempts, including the first. It can exceed 1 only if workload.conflictRetries is "
+                "set."),
             "attempt_s": ("real", "s", "When the client started the last attempt."),
             "channel": ("text", "", "Channel of the transaction."),
         },
     },
     "unconfirmed": {
         "row": (
-            "One row per endorsed transaction whose client received no commit status, with what the peers' "
-            "ledgers contain at the end of the run. The table is written if the scenario has faults, or if such a"
-            " transaction failed before the run ended."),
+            "One row per endorsed transaction whose client received no commit status. Each row says whether the "
+            "transaction is in the peers' ledgers at the end of the run. The table is written if the scenario has"
+            " faults, or if such a transaction failed before the run ended."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
             "round": ("text", "", "Label of the round, as in transactions.csv."),
             "id": ("integer", "", "Index of the transaction in the round, from 0."),
-            "client": ("text", "", "The sender."),
+            "client": ("text", "", "The client that sent the transaction."),
             "channel": ("text", "", "Channel of the transaction."),
-            "endorsed_s": ("real", "s", "When Endorse returned."),
-            "ordered_s": ("real", "s", "When Submit was acknowledged. Empty if it was not."),
+            "endorsed_s": ("real", "s", "When the client's Endorse call returned."),
+            "ordered_s": (
+                "real", "s",
+                "When the client's Submit call was acknowledged. Empty if the call was never acknowledged."),
             "end_s": ("real", "s", "When the client stopped waiting."),
             "code": ("text", "", "The gRPC status that the client received."),
             "outcome": (
                 "text", "",
-                "committed: a peer has the transaction. Otherwise pending (the client was still waiting when the "
-                "run ended), lost (Submit was acknowledged) or refused (Submit failed)."),
-            "block": ("integer", "", "Number of its block. Empty unless it was committed."),
-            "validation": ("text", "", "Its TxValidationCode. Empty unless it was committed."),
+                "What happened to the transaction: committed if it is in a peer's ledger. Otherwise the outcome "
+                "is pending (the client was still waiting when the run ended), lost (Submit was acknowledged) or "
+                "refused (Submit failed)."),
+            "block": ("integer", "", "Number of the transaction's block. Empty unless the transaction was committed."),
+            "validation": (
+                "text", "",
+                "The transaction's TxValidationCode. Empty unless the transaction was committed."),
         },
     },
 }
@@ -837,17 +939,17 @@ TABLES: dict[str, dict[str, Any]] = {
 # What each event of events.csv means, and the columns after `detail` that it fills.
 EVENTS: dict[str, dict[str, Any]] = {
     "add-consenter": {
-        "meaning": "The administrator was asked to add this orderer.",
+        "meaning": "The simulated administrator was asked to add this orderer to the channels' consenters.",
         "fields": {},
     },
     "add-consenter-missed": {
         "meaning": (
-            "The fault add-consenter did not happen: the run ended first, or the fault had nothing to act on. The"
-            " column detail gives the reason."),
+            "The fault add-consenter was scheduled but not injected: the run ended before the fault's start time,"
+            " or there was no target to which the fault could apply. The column detail gives the reason."),
         "fields": {},
     },
     "add-consenter-refused": {
-        "meaning": "Adding this orderer was refused on a channel.",
+        "meaning": "The configuration update that adds this orderer to a channel's consenters was refused.",
         "fields": {
             "channel": "The channel.",
             "cause": "The error message.",
@@ -859,24 +961,24 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "alter-data-missed": {
         "meaning": (
-            "The fault alter-data did not happen: the run ended first, or the fault had nothing to act on. The "
-            "column detail gives the reason."),
+            "The fault alter-data was scheduled but not injected: the run ended before the fault's start time, or"
+            " there was no target to which the fault could apply. The column detail gives the reason."),
         "fields": {},
     },
     "answer-missing": {
-        "meaning": "A device did not answer a verification in time.",
+        "meaning": "A device did not answer a key verification request before the timeout.",
         "fields": {},
     },
     "backlog-overflow": {
         "meaning": (
-            "At the end of the run: the broker's listen backlog was full, so it dropped segments of clients that "
-            "were connecting."),
+            "The broker's listen backlog was full during the run, so TCP segments of connecting clients were "
+            "dropped. The event is written at the end of the run."),
         "fields": {
             "count": "Number of segments dropped.",
         },
     },
     "caught-up": {
-        "meaning": "A BFT orderer fetched blocks that it had missed from other orderers.",
+        "meaning": "A BFT orderer that had fallen behind fetched its missing blocks from other orderers.",
         "fields": {
             "channel": "The channel.",
             "count": "Number of blocks.",
@@ -884,12 +986,13 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "censorship-suspected": {
         "meaning": (
-            "A peer of a BFT channel left its orderer, because a block had not come within the block censorship "
-            "timeout although another orderer had sent its header."),
+            "A peer of a BFT channel suspected its orderer of withholding a block, and switched to another "
+            "orderer. The peer had received the block's header from a different orderer, but the block did not "
+            "arrive within the block censorship timeout."),
         "fields": {
             "channel": "The channel.",
             "peer": "The suspected orderer.",
-            "seconds": "Time since the header came.",
+            "seconds": "Time since the peer received the block's header.",
         },
     },
     "commits-resumed": {
@@ -898,18 +1001,22 @@ EVENTS: dict[str, dict[str, Any]] = {
             "without a crash, the event marks the new leader's first block."),
         "fields": {
             "channel": "The channel.",
-            "seconds": "Time since the crash. Without a crash, the time since the previous block was committed.",
+            "seconds": (
+                "Time since the crash. If the leader changed without a crash, the field gives the time since the "
+                "previous block was committed."),
         },
     },
     "complaint": {
         "meaning": "A BFT orderer asked for a view change, which replaces the leader.",
         "fields": {
             "channel": "The channel.",
-            "cause": "Why it suspects the leader.",
+            "cause": "Why the orderer suspects that the leader is faulty.",
         },
     },
     "compromise": {
-        "meaning": "A compromised orderer started to lie. Or: A device or the broker started to lie about keys.",
+        "meaning": (
+            "A compromised orderer started to behave maliciously. Or: A compromised device started to confirm "
+            "false keys, or a compromised broker started to distribute them."),
         "fields": {},
     },
     "compromise-ended": {
@@ -918,28 +1025,30 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "compromise-missed": {
         "meaning": (
-            "The fault compromise did not happen: the run ended first, or the fault had nothing to act on. The "
-            "column detail gives the reason."),
+            "The fault compromise was scheduled but not injected: the run ended before the fault's start time, or"
+            " there was no target to which the fault could apply. The column detail gives the reason."),
         "fields": {},
     },
     "connection-limit": {
-        "meaning": "Connections of real programs were closed at a connection limit.",
+        "meaning": "Connections of real programs were closed because a limit on the number of connections was reached.",
         "fields": {},
     },
     "connection-lost": {
         "meaning": (
-            "The node lost a connection. Each node writes at most ten such rows, and a final row that counts all "
-            "further losses."),
+            "The node lost a connection. Only a node's first ten lost connections get a row each; one final "
+            "summary row counts the rest."),
         "fields": {
-            "peer": "The other end: a broker, an MQTT client, or a server as host:port. Empty in the final row.",
-            "count": "Number of further losses. Empty except in the final row.",
-            "cause": "Why the connection was lost. Empty in the final row.",
+            "peer": (
+                "The other end: a broker, an MQTT client, or a server as host:port. Empty in the node's summary "
+                "row."),
+            "count": "Number of lost connections after the first ten. Empty except in the node's summary row.",
+            "cause": "Why the connection was lost. Empty in the node's summary row.",
         },
     },
     "connection-restored": {
         "meaning": "The node has re-established a lost connection.",
         "fields": {
-            "peer": "The other end, as in connection-lost.",
+            "peer": "The other end of the connection, as in the event connection-lost.",
         },
     },
     "consenter-added": {
@@ -948,7 +1057,7 @@ EVENTS: dict[str, dict[str, Any]] = {
             " the change, up to 1 s later."),
         "fields": {
             "channel": "The channel.",
-            "count": "Number of consenters now.",
+            "count": "Number of consenters after the change.",
         },
     },
     "consenter-removed": {
@@ -957,7 +1066,7 @@ EVENTS: dict[str, dict[str, Any]] = {
             "notices the change, up to 1 s later."),
         "fields": {
             "channel": "The channel.",
-            "count": "Number of consenters now.",
+            "count": "Number of consenters after the change.",
         },
     },
     "crash": {
@@ -966,8 +1075,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "crash-missed": {
         "meaning": (
-            "The fault crash did not happen: the run ended first, or the fault had nothing to act on. The column "
-            "detail gives the reason."),
+            "The fault crash was scheduled but not injected: the run ended before the fault's start time, or "
+            "there was no target to which the fault could apply. The column detail gives the reason."),
         "fields": {},
     },
     "data-refused": {
@@ -988,8 +1097,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "degrade-missed": {
         "meaning": (
-            "The fault degrade did not happen: the run ended first, or the fault had nothing to act on. The "
-            "column detail gives the reason."),
+            "The fault degrade was scheduled but not injected: the run ended before the fault's start time, or "
+            "there was no target to which the fault could apply. The column detail gives the reason."),
         "fields": {},
     },
     "eavesdropped": {
@@ -1002,38 +1111,42 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "expire-missed": {
         "meaning": (
-            "The fault expire did not happen: the run ended first, or the fault had nothing to act on. The column"
-            " detail gives the reason."),
+            "The fault expire was scheduled but not injected: the run ended before the fault's start time, or "
+            "there was no target to which the fault could apply. The column detail gives the reason."),
         "fields": {},
     },
     "failed": {
         "meaning": (
-            "Written at the end of a round, once for each code and error message with which transactions failed. "
-            "Error messages that differ only in names and numbers share a row. The column node names the first "
-            "client with that failure."),
+            "Transactions of a workload round failed. The event is written at the end of the round, once for each"
+            " combination of result code and error message. Error messages that differ only in names and numbers "
+            "are counted in the same row. The column node names the first client with that failure."),
         "fields": {
             "round": "Label of the round.",
             "count": "Number of transactions.",
-            "code": "Their code, as in transactions.csv.",
-            "cause": "The first of their error messages. Empty if there is none.",
+            "code": "Result code of the failed transactions, as in transactions.csv.",
+            "cause": "Error message of the first of these transactions. Empty if there is no message.",
         },
     },
     "fenced": {
-        "meaning": "The queue's controller has not heard from this broker for too long.",
+        "meaning": (
+            "The message queue's controller fenced this queue broker (marked it as failed), because the broker's "
+            "heartbeats timed out."),
         "fields": {},
     },
     "flood-accepted": {
-        "meaning": "The broker accepted all messages of a flood.",
+        "meaning": "The broker accepted all messages of a flood (denial-of-service) attack.",
         "fields": {},
     },
     "flood-missed": {
         "meaning": (
-            "The fault flood did not happen: the run ended first, or the fault had nothing to act on. The column "
-            "detail gives the reason."),
+            "The fault flood was scheduled but not injected: the run ended before the fault's start time, or "
+            "there was no target to which the fault could apply. The column detail gives the reason."),
         "fields": {},
     },
     "flood-refused": {
-        "meaning": "The broker refused the attacker or messages of its flood.",
+        "meaning": (
+            "The broker refused the connection of a flooding attacker, or refused messages that the attacker "
+            "sent."),
         "fields": {},
     },
     "forge-endorsement": {
@@ -1046,8 +1159,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "forge-endorsement-missed": {
         "meaning": (
-            "The fault forge-endorsement did not happen: the run ended first, or the fault had nothing to act on."
-            " The column detail gives the reason."),
+            "The fault forge-endorsement was scheduled but not injected: the run ended before the fault's start "
+            "time, or there was no target to which the fault could apply. The column detail gives the reason."),
         "fields": {},
     },
     "fork": {
@@ -1060,38 +1173,43 @@ EVENTS: dict[str, dict[str, Any]] = {
     "forked": {
         "meaning": (
             "A peer committed a block that differs from the one that the orderers agreed on. If the orderers "
-            "disagree, the first orderer that has the block is the reference."),
+            "themselves have different versions of the block, the peer's block is compared with that of the first"
+            " orderer that has one."),
         "fields": {
             "channel": "The channel.",
         },
     },
     "freeze": {
-        "meaning": "The node's programs were frozen.",
+        "meaning": "The node's programs were suspended, as with SIGSTOP.",
         "fields": {},
     },
     "freeze-ended": {
-        "meaning": "The node's programs were thawed, or crashed while they were frozen.",
+        "meaning": "The node's suspended programs resumed, or crashed while they were suspended.",
         "fields": {},
     },
     "freeze-missed": {
         "meaning": (
-            "The fault freeze did not happen: the run ended first, or the fault had nothing to act on. The column"
-            " detail gives the reason."),
+            "The fault freeze was scheduled but not injected: the run ended before the fault's start time, or "
+            "there was no target to which the fault could apply. The column detail gives the reason."),
         "fields": {},
     },
     "given-up": {
-        "meaning": "The run stopped waiting after a timeout or limit. The column detail says what it was waiting for.",
+        "meaning": (
+            "The simulation stopped waiting for something, because a timeout expired or a limit was reached. The "
+            "column detail says what the simulation was waiting for."),
         "fields": {},
     },
     "halted": {
-        "meaning": "An orderer stopped ordering a channel, at a point where Fabric panics.",
+        "meaning": (
+            "An orderer stopped ordering a channel because of a fatal error, on which a real Fabric orderer would"
+            " panic and exit."),
         "fields": {
             "channel": "The channel.",
             "cause": "The reason.",
         },
     },
     "key-mismatch": {
-        "meaning": "A verification found a different key.",
+        "meaning": "A key verification found that the sender's copy of a public key differs from another copy.",
         "fields": {},
     },
     "lag-exceeded": {
@@ -1114,12 +1232,14 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "link-down-missed": {
         "meaning": (
-            "The fault link-down did not happen: the run ended first, or the fault had nothing to act on. The "
-            "column detail gives the reason."),
+            "The fault link-down was scheduled but not injected: the run ended before the fault's start time, or "
+            "there was no target to which the fault could apply. The column detail gives the reason."),
         "fields": {},
     },
     "load-began": {
-        "meaning": "The chaincode can now be invoked. The times of faults are measured from this event.",
+        "meaning": (
+            "The ledger's startup is complete, and the chaincode can now be invoked. The times of faults are "
+            "measured from this event."),
         "fields": {},
     },
     "log": {
@@ -1129,7 +1249,7 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {},
     },
     "log-truncated": {
-        "meaning": "The broker discarded records that the new leader does not have.",
+        "meaning": "The queue broker discarded records that the partition's new leader does not have.",
         "fields": {
             "count": "Number of records.",
         },
@@ -1137,12 +1257,14 @@ EVENTS: dict[str, dict[str, Any]] = {
     "malformed": {
         "meaning": "A client violated the MQTT protocol, and the broker closed its connection.",
         "fields": {
-            "peer": "The client. Empty if it has no identifier yet.",
+            "peer": "The client. Empty if the client has no client identifier yet.",
             "cause": "The violation.",
         },
     },
     "memory-limit": {
-        "meaning": "Real connections were aborted, because the simulator's memory grew too much.",
+        "meaning": (
+            "Connections of real programs were aborted, because the simulator's memory grew by more than "
+            "serve.maxMemory."),
         "fields": {},
     },
     "message-dropped": {
@@ -1157,33 +1279,35 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "messages-lost": {
         "meaning": (
-            "The Raft leader changed or failed, and messages that it had acknowledged but not yet ordered were "
-            "lost."),
+            "The Raft leader changed or failed, and messages (transactions) that it had acknowledged to clients "
+            "but not yet ordered were lost."),
         "fields": {
             "channel": "The channel.",
             "count": "Number of messages.",
         },
     },
     "partition": {
-        "meaning": "A partition separated the node's group from other nodes.",
+        "meaning": "A network partition cut the node, and the nodes on its side, off from other nodes.",
         "fields": {},
     },
     "partition-ended": {
-        "meaning": "The partition of the node's group ended.",
+        "meaning": "The network partition that had cut the node off ended.",
         "fields": {},
     },
     "partition-leader": {
-        "meaning": "The broker was elected leader of a partition.",
+        "meaning": "The queue broker was elected leader of a topic partition.",
         "fields": {},
     },
     "partition-missed": {
         "meaning": (
-            "The fault partition did not happen: the run ended first, or the fault had nothing to act on. The "
-            "column detail gives the reason."),
+            "The fault partition was scheduled but not injected: the run ended before the fault's start time, or "
+            "there was no target to which the fault could apply. The column detail gives the reason."),
         "fields": {},
     },
     "partition-offline": {
-        "meaning": "No in-sync replica of a partition is alive. The column node names the controller.",
+        "meaning": (
+            "No in-sync replica of a topic partition of the message queue is alive. The column node names the "
+            "controller."),
         "fields": {},
     },
     "pool-full": {
@@ -1216,25 +1340,28 @@ EVENTS: dict[str, dict[str, Any]] = {
         },
     },
     "rebalanced": {
-        "meaning": "The consumer was assigned partitions. A device's first assignment produces no event.",
+        "meaning": (
+            "The message queue's consumer was assigned topic partitions in a rebalance of its group. If the "
+            "consumer is a device, its first assignment produces no event."),
         "fields": {
             "count": "Number of partitions.",
         },
     },
     "records-lost": {
         "meaning": (
-            "At the end of the run: acknowledged records that are missing from the partition leaders' logs. If "
-            "there are no readers (storage.queue.readers), the event appears only if records were lost."),
+            "Number of records that the message queue acknowledged, but that are missing from the partition "
+            "leaders' logs at the end of the run. If there are no readers (storage.queue.readers), the event "
+            "appears only if records were lost."),
         "fields": {
             "count": "Number of records lost.",
         },
     },
     "records-read": {
         "meaning": (
-            "At the end of the run: the number of records that the readers (storage.queue.readers) consumed. The "
-            "column detail also says how many they consumed more than once."),
+            "Number of records that the readers (storage.queue.readers) had consumed from the message queue by "
+            "the end of the run. The column detail also says how many records were consumed more than once."),
         "fields": {
-            "count": "Number of different records.",
+            "count": "Number of distinct records consumed.",
             "seconds": "Maximum latency from producer to reader.",
         },
     },
@@ -1245,28 +1372,30 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {
             "channel": "The channel. Empty if the proposal names no channel.",
             "cause": "The reason.",
-            "peer": "The client. Empty if it has no identifier yet.",
+            "peer": "The client. Empty if the client has no client identifier yet.",
         },
     },
     "rejected": {
-        "meaning": "A peer marked a transaction invalid. Read conflicts are in conflicts.csv instead.",
+        "meaning": (
+            "A peer marked a transaction invalid. Read conflicts do not produce this event; conflicts.csv lists "
+            "them."),
         "fields": {
             "channel": "The channel.",
             "code": "The TxValidationCode.",
         },
     },
     "remove-consenter": {
-        "meaning": "The administrator was asked to remove this orderer.",
+        "meaning": "The simulated administrator was asked to remove this orderer from the channels' consenters.",
         "fields": {},
     },
     "remove-consenter-missed": {
         "meaning": (
-            "The fault remove-consenter did not happen: the run ended first, or the fault had nothing to act on. "
-            "The column detail gives the reason."),
+            "The fault remove-consenter was scheduled but not injected: the run ended before the fault's start "
+            "time, or there was no target to which the fault could apply. The column detail gives the reason."),
         "fields": {},
     },
     "remove-consenter-refused": {
-        "meaning": "Removing this orderer was refused on a channel.",
+        "meaning": "The configuration update that removes this orderer from a channel's consenters was refused.",
         "fields": {
             "channel": "The channel.",
             "cause": "The error message.",
@@ -1286,12 +1415,12 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "replay-missed": {
         "meaning": (
-            "The fault replay did not happen: the run ended first, or the fault had nothing to act on. The column"
-            " detail gives the reason."),
+            "The fault replay was scheduled but not injected: the run ended before the fault's start time, or "
+            "there was no target to which the fault could apply. The column detail gives the reason."),
         "fields": {},
     },
     "replay-refused": {
-        "meaning": "The node refused a replayed message, or refused to admit the attacker.",
+        "meaning": "The node refused a replayed message, or refused the attacker's connection.",
         "fields": {},
     },
     "replay-token": {
@@ -1300,12 +1429,12 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "replay-token-missed": {
         "meaning": (
-            "The fault replay-token did not happen: the run ended first, or the fault had nothing to act on. The "
-            "column detail gives the reason."),
+            "The fault replay-token was scheduled but not injected: the run ended before the fault's start time, "
+            "or there was no target to which the fault could apply. The column detail gives the reason."),
         "fields": {},
     },
     "request-refused": {
-        "meaning": "The broker refused an SSCP request of this client.",
+        "meaning": "The broker refused this client's request in the topic key protocol SSCP.",
         "fields": {
             "cause": "The reason.",
         },
@@ -1316,8 +1445,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "restart-missed": {
         "meaning": (
-            "The fault restart did not happen: the run ended first, or the fault had nothing to act on. The "
-            "column detail gives the reason."),
+            "The fault restart was scheduled but not injected: the run ended before the fault's start time, or "
+            "there was no target to which the fault could apply. The column detail gives the reason."),
         "fields": {},
     },
     "revoke": {
@@ -1326,8 +1455,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "revoke-missed": {
         "meaning": (
-            "The fault revoke did not happen: the run ended first, or the fault had nothing to act on. The column"
-            " detail gives the reason."),
+            "The fault revoke was scheduled but not injected: the run ended before the fault's start time, or "
+            "there was no target to which the fault could apply. The column detail gives the reason."),
         "fields": {},
     },
     "revoke-refused": {
@@ -1343,8 +1472,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "revoked-certificate-missed": {
         "meaning": (
-            "The fault revoked-certificate did not happen: the run ended first, or the fault had nothing to act "
-            "on. The column detail gives the reason."),
+            "The fault revoked-certificate was scheduled but not injected: the run ended before the fault's start"
+            " time, or there was no target to which the fault could apply. The column detail gives the reason."),
         "fields": {},
     },
     "revoked-certificate-refused": {
@@ -1363,37 +1492,39 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "sybil-missed": {
         "meaning": (
-            "The fault sybil did not happen: the run ended first, or the fault had nothing to act on. The column "
-            "detail gives the reason."),
+            "The fault sybil was scheduled but not injected: the run ended before the fault's start time, or "
+            "there was no target to which the fault could apply. The column detail gives the reason."),
         "fields": {},
     },
     "sybil-refused": {
-        "meaning": "The broker did not admit the attacker or a fake device.",
+        "meaning": "The broker refused the connection of the attacker or of one of its fake devices.",
         "fields": {},
     },
     "tamper-key": {
-        "meaning": "The device's copy of a key was replaced.",
+        "meaning": "An attacker replaced the device's stored copy of a public key.",
         "fields": {},
     },
     "tamper-key-missed": {
         "meaning": (
-            "The fault tamper-key did not happen: the run ended first, or the fault had nothing to act on. The "
-            "column detail gives the reason."),
+            "The fault tamper-key was scheduled but not injected: the run ended before the fault's start time, or"
+            " there was no target to which the fault could apply. The column detail gives the reason."),
         "fields": {},
     },
     "tampered-send-caught": {
-        "meaning": "The device tried to send with a false copy of a key. Verification failed, and nothing was sent.",
+        "meaning": (
+            "The device was about to encrypt data with a false copy of the recipient's public key. Key "
+            "verification failed, so the data was not sent."),
         "fields": {},
     },
     "tampered-send-missed": {
-        "meaning": "The device sent data with a false copy of a key.",
+        "meaning": "The device sent data that it had encrypted with a false copy of the recipient's public key.",
         "fields": {},
     },
     "telemetry-heard": {
         "meaning": (
-            "Written at the end of the run for each outage. Gives the recovery time: how long it took until "
-            "messages from all affected publishers arrived again. The column node names the first node of the "
-            "outage."),
+            "Recovery time after an outage: how long it took until messages from all affected publishers arrived "
+            "again. The event is written at the end of the run, once for each outage. The column node names the "
+            "first of the nodes that the outage took down."),
         "fields": {
             "seconds": (
                 "Recovery time from the end of the outage, rounded to milliseconds. Empty if some publishers "
@@ -1402,8 +1533,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "telemetry-lost": {
         "meaning": (
-            "At the end of a run with outages: the number of messages that this subscriber lost, with one row per"
-            " cause."),
+            "Messages did not reach this subscriber. The event is written at the end of a run with outages, once "
+            "for each cause of loss."),
         "fields": {
             "count": "Number of messages.",
             "cause": "The cause, as in balance.csv.",
@@ -1419,7 +1550,9 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {},
     },
     "unfenced": {
-        "meaning": "The queue's controller heard from the fenced broker again.",
+        "meaning": (
+            "The message queue's controller received a heartbeat from a queue broker that it had fenced (marked "
+            "as failed)."),
         "fields": {},
     },
 }

@@ -67,8 +67,8 @@ FabricClient::GetTypeId()
                           MakePointerChecker<FabricClientCosts>())
             .AddAttribute("EvaluateTimeout",
                           "Timeout for evaluating a transaction at a peer. The defaults of all "
-                          "four timeouts are those of Hyperledger Caliper 0.5 (PeerGateway.js and "
-                          "v2/FabricGateway.js).",
+                          "four keys in workload.timeouts are those of Hyperledger Caliper 0.5 "
+                          "(PeerGateway.js and v2/FabricGateway.js).",
                           TimeValue(Seconds(60)),
                           MakeTimeAccessor(&FabricClient::m_evaluateTimeout),
                           MakeTimeChecker(NanoSeconds(1)))

@@ -43,18 +43,21 @@ FabricDirectClient::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<FabricDirectClient>()
             .AddAttribute("EventStrategy",
-                          "Peers whose commit events a client listens to: those of its "
-                          "organization (msp) or all peers (network). It waits for all of them "
-                          "(all) or for the first (any). Default: that of fabric-network 2.2 "
-                          "(gateway.ts); Caliper's default configuration uses msp_any.",
+                          "Which peers' commit events a fabric-network client waits for. With "
+                          "msp_all and msp_any, the client listens to the peers of its "
+                          "organization; with network_all and network_any, it listens to all "
+                          "peers. The client waits for an event from each of these peers (_all), "
+                          "or only for the first event (_any). The default is from the SDK "
+                          "fabric-network 2.2 (gateway.ts); Caliper's default configuration uses "
+                          "msp_any.",
                           StringValue("msp_all"),
                           MakeStringAccessor(&FabricDirectClient::m_eventStrategy),
                           MakeStringChecker())
             .AddAttribute("QueryStrategy",
-                          "Which peer of its organization a client queries: the same peer for as "
-                          "long as it responds (msp_single), or each peer in turn "
-                          "(msp_round_robin). Default: that of fabric-network 2.2 (gateway.ts); "
-                          "Caliper's default configuration uses msp_round_robin.",
+                          "Which peer of its organization a fabric-network client queries: the "
+                          "same peer for as long as that peer responds (msp_single), or each peer "
+                          "in turn (msp_round_robin). The default is from the SDK fabric-network "
+                          "2.2 (gateway.ts); Caliper's default configuration uses msp_round_robin.",
                           StringValue("msp_single"),
                           MakeStringAccessor(&FabricDirectClient::m_queryStrategy),
                           MakeStringChecker());

@@ -146,8 +146,8 @@ FabricOrderer::GetTypeId()
             .AddConstructor<FabricOrderer>()
             .AddAttribute(
                 "Version",
-                "Fabric release whose behavior and defaults apply where releases differ: 2.4, 2.5 "
-                "or 3.1.",
+                "Fabric release to simulate: 2.4, 2.5 or 3.1. Where releases differ, the simulator "
+                "uses the behavior and defaults of this release.",
                 StringValue("2.4"),
                 MakeStringAccessor(&FabricOrderer::SetVersion, &FabricOrderer::GetVersion),
                 MakeStringChecker())

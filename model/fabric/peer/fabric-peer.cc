@@ -41,8 +41,8 @@ FabricPeer::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<FabricPeer>()
             .AddAttribute("Version",
-                          "Fabric release whose behavior and defaults apply where releases differ: "
-                          "2.4, 2.5 or 3.1.",
+                          "Fabric release to simulate: 2.4, 2.5 or 3.1. Where releases differ, the "
+                          "simulator uses the behavior and defaults of this release.",
                           StringValue("2.4"),
                           MakeStringAccessor(&FabricPeer::SetVersion, &FabricPeer::GetVersion),
                           MakeStringChecker())
@@ -79,8 +79,8 @@ FabricPeer::GetTypeId()
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute(
                 "ValidatorPoolSize",
-                "Number of a block's transactions that a peer validates in parallel. 0: the number "
-                "of its host's cores. Source: core.yaml, peer.validatorPoolSize.",
+                "Number of a block's transactions that a peer validates in parallel. 0: as many as "
+                "the peer's host has CPU cores. Source: core.yaml, peer.validatorPoolSize.",
                 UintegerValue(0),
                 MakeUintegerAccessor(&FabricPeer::validatorPoolSize),
                 MakeUintegerChecker<uint32_t>())
@@ -98,8 +98,9 @@ FabricPeer::GetTypeId()
                           MakeTimeChecker(NanoSeconds(1)))
             .AddAttribute("BroadcastTimeout",
                           "Timeout for an orderer to accept a transaction from the gateway, in "
-                          "Fabric 2.5 and later. In earlier versions, the gateway waits as long as "
-                          "the client does. Source: core.yaml, peer.gateway.broadcastTimeout.",
+                          "Fabric 2.5 and later. In earlier versions, the gateway waits until the "
+                          "client's own timeout expires. Source: core.yaml, "
+                          "peer.gateway.broadcastTimeout.",
                           TimeValue(Seconds(30)),
                           MakeTimeAccessor(&FabricPeer::broadcastTimeout),
                           MakeTimeChecker(NanoSeconds(1)))
@@ -118,8 +119,8 @@ FabricPeer::GetTypeId()
                 MakeIntegerChecker<int64_t>())
             .AddAttribute(
                 "Gossip",
-                "Whether peers use gossip. Without it, gateways do not know the ledger heights of "
-                "other peers.",
+                "Whether peers use gossip. Without gossip, a peer's gateway service does not know "
+                "the ledger heights of other peers.",
                 BooleanValue(true),
                 MakeBooleanAccessor(&FabricPeer::isGossipEnabled),
                 MakeBooleanChecker())
@@ -188,8 +189,9 @@ FabricPeer::GetTypeId()
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute("PullRetryThreshold",
                           "How long a peer tries to pull a block's missing private data before it "
-                          "commits the block without that data. Later blocks wait meanwhile. "
-                          "Source: core.yaml, peer.gossip.pvtData.pullRetryThreshold.",
+                          "commits the block without that data. The peer commits no later block "
+                          "during this time. Source: core.yaml, "
+                          "peer.gossip.pvtData.pullRetryThreshold.",
                           TimeValue(Seconds(60)),
                           MakeTimeAccessor(&FabricPeer::pullRetryThreshold),
                           MakeTimeChecker(Seconds(0)))
@@ -255,16 +257,18 @@ FabricPeer::GetTypeId()
                           MakeUintegerAccessor(&FabricPeer::implicitMaxPeerCount),
                           MakeUintegerChecker<uint32_t>(0, INT32_MAX))
             .AddAttribute("DeprioritizedDataReconcilerInterval",
-                          "Interval at which a peer asks again for private data that the other "
-                          "members could not supply during reconciliation. Source: core.yaml, "
+                          "Interval at which a peer asks again for private data that the "
+                          "collection's other member peers could not supply during reconciliation. "
+                          "Source: core.yaml, "
                           "ledger.pvtdataStore.deprioritizedDataReconcilerInterval.",
                           TimeValue(Seconds(3600)),
                           MakeTimeAccessor(&FabricPeer::deprioritizedInterval),
                           MakeTimeChecker(shortest))
             .AddAttribute("BlockCensorshipTimeout",
-                          "With BFT, how long a peer waits for a block whose header another "
-                          "orderer has sent. It then suspects its orderer of censorship and takes "
-                          "the next one. Source: core.yaml, "
+                          "With BFT, how long a peer waits for a block from its orderer after "
+                          "another orderer has sent that block's header. When this timeout "
+                          "expires, the peer suspects its orderer of censorship and switches to "
+                          "the next orderer. Source: core.yaml, "
                           "peer.deliveryclient.blockCensorshipTimeoutKey.",
                           TimeValue(Seconds(30)),
                           MakeTimeAccessor(&FabricPeer::blockCensorshipTimeout),

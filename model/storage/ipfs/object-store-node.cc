@@ -163,8 +163,9 @@ ObjectStoreNode::AddExchange(TypeId tid)
                       MakeTimeAccessor(&ObjectStoreNode::m_silence),
                       MakeTimeChecker(MilliSeconds(1)))
         .AddAttribute("RetrievalTimeout",
-                      "Timeout for the first or next block of a retrieval, after which the content "
-                      "counts as not found (Kubo, Gateway.RetrievalTimeout).",
+                      "Timeout for each block while a node retrieves content. If no block arrives "
+                      "for this long, the content counts as not found (as in the IPFS "
+                      "implementation Kubo: Gateway.RetrievalTimeout).",
                       TimeValue(Seconds(30)),
                       MakeTimeAccessor(&ObjectStoreNode::m_retrievalTimeout),
                       MakeTimeChecker(MilliSeconds(1)))
@@ -187,23 +188,23 @@ ObjectStoreNode::AddStorage(TypeId tid)
 {
     return tid
         .AddAttribute("BlockSize",
-                      "Size of the blocks into which content is split [B] (Kubo, "
-                      "Import.UnixFSChunker).",
+                      "Size of the blocks into which content is split [B] (as in the IPFS "
+                      "implementation Kubo: Import.UnixFSChunker).",
                       UintegerValue(262144),
                       MakeUintegerAccessor(&ObjectStoreNode::m_blockSize),
                       // Bitswap: blocks of up to 2 MiB must be supported. Kubo 0.37 itself cuts
                       // parts of up to 1 MiB, later releases larger ones.
                       MakeUintegerChecker<uint32_t>(1, 2097152))
         .AddAttribute("StorageMax",
-                      "Soft limit on the total size of a node's blocks [B] (Kubo, "
-                      "Datastore.StorageMax).",
+                      "Soft limit on the total size of a node's blocks [B] (as in the IPFS "
+                      "implementation Kubo: Datastore.StorageMax).",
                       UintegerValue(10'000'000'000),
                       MakeUintegerAccessor(&ObjectStoreNode::m_storageMax),
                       MakeUintegerChecker<uint64_t>())
         .AddAttribute(
             "EnableGc",
-            "Whether a node garbage-collects unpinned blocks when its storage fills up (Kubo, ipfs "
-            "daemon --enable-gc).",
+            "Whether a node garbage-collects unpinned blocks when its storage fills up (as in the "
+            "IPFS implementation Kubo: ipfs daemon --enable-gc).",
             BooleanValue(false),
             MakeBooleanAccessor(&ObjectStoreNode::m_enableGc),
             MakeBooleanChecker())
@@ -214,8 +215,9 @@ ObjectStoreNode::AddStorage(TypeId tid)
                       MakeUintegerAccessor(&ObjectStoreNode::m_watermark),
                       MakeUintegerChecker<uint32_t>(0, 100))
         .AddAttribute("CollectionPeriod",
-                      "Minimum time between two automatic garbage collections, and before the "
-                      "first one (Kubo, Datastore.GCPeriod).",
+                      "Minimum time between two automatic garbage collections, and from the start "
+                      "of the run to the first collection (as in the IPFS implementation Kubo: "
+                      "Datastore.GCPeriod).",
                       TimeValue(Hours(1)),
                       MakeTimeAccessor(&ObjectStoreNode::m_collectionPeriod),
                       MakeTimeChecker(Seconds(0)));

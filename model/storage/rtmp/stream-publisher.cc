@@ -53,7 +53,8 @@ StreamPublisher::GetTypeId()
                           MakeStringAccessor(&StreamPublisher::m_key),
                           MakeStringChecker())
             .AddAttribute("FrameRate",
-                          "Frames per second. Default: that of the application crystalball.",
+                          "Frames per second. The default is from crystalball, the video streaming "
+                          "sample in nexus-lab/iot-service-blockchain-samples.",
                           DoubleValue(10),
                           MakeDoubleAccessor(&StreamPublisher::m_frameRate),
                           MakeDoubleChecker<double>(0.01, 1000))
@@ -64,8 +65,8 @@ StreamPublisher::GetTypeId()
                           MakeDataRateAccessor(&StreamPublisher::m_bitRate),
                           MakeDataRateChecker())
             .AddAttribute("KeyFrameInterval",
-                          "Number of frames from one key frame to the next. Default: x264's "
-                          "keyint.",
+                          "Number of frames from one key frame to the next. The default is that of "
+                          "the encoder x264 (option keyint).",
                           UintegerValue(250),
                           MakeUintegerAccessor(&StreamPublisher::m_keyFrameInterval),
                           MakeUintegerChecker<uint32_t>(1))

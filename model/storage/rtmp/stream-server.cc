@@ -87,8 +87,8 @@ StreamServer::GetTypeId()
                           MakeUintegerChecker<uint16_t>(1))
             .AddAttribute("GopCache",
                           "Whether the server sends a new viewer the latest group of pictures "
-                          "(GOP), so that it need not wait for the next key frame. Default: that "
-                          "of Node-Media-Server.",
+                          "(GOP), so that the viewer need not wait for the next key frame. The "
+                          "default is the same as in the streaming server Node-Media-Server.",
                           BooleanValue(true),
                           MakeBooleanAccessor(&StreamServer::m_hasGopCache),
                           MakeBooleanChecker())
@@ -100,8 +100,8 @@ StreamServer::GetTypeId()
                           MakeUintegerChecker<uint32_t>(4))
             .AddAttribute("TokenLifetime",
                           "How long a viewer's access token is valid. The default of one year "
-                          "models the server of the application crystalball, whose tokens do not "
-                          "expire.",
+                          "stands for tokens that never expire, as in crystalball, the video "
+                          "streaming sample in nexus-lab/iot-service-blockchain-samples.",
                           TimeValue(Days(365)),
                           MakeTimeAccessor(&StreamServer::m_tokenLifetime),
                           MakeTimeChecker(Time()))

@@ -39,9 +39,9 @@ StreamViewer::GetTypeId()
                           MakeAddressAccessor(&StreamViewer::m_remote),
                           MakeAddressChecker())
             .AddAttribute("StartBuffer",
-                          "Duration of video that a player buffers before playback starts. "
-                          "Default: that of ExoPlayer 2.16.1, which the application crystalball "
-                          "uses.",
+                          "Duration of video that a player buffers before playback starts. The "
+                          "default is from ExoPlayer 2.16.1, the player of the video streaming "
+                          "sample crystalball (nexus-lab/iot-service-blockchain-samples).",
                           TimeValue(MilliSeconds(2500)),
                           MakeTimeAccessor(&StreamViewer::m_startBuffer),
                           MakeTimeChecker(Time()))

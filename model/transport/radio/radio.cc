@@ -29,25 +29,27 @@ Radio::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<Radio>()
             .AddAttribute("Jitter",
-                          "Standard deviation of the link's one-way delay. It does not change the "
-                          "mean delay.",
+                          "Standard deviation of the link's one-way delay. Jitter does not change "
+                          "the mean delay.",
                           TimeValue(Time()),
                           MakeTimeAccessor(&Radio::m_jitter),
                           MakeTimeChecker(Time(), Hours(1)))
             .AddAttribute(
                 "Duty",
                 "Duty cycle: the fraction of time in which the node may transmit. The node pauses "
-                "after each packet to stay within it.",
+                "after each packet to stay within this limit.",
                 DoubleValue(1),
                 MakeDoubleAccessor(&Radio::m_duty),
                 MakeDoubleChecker<double>(0.001, 1))
             .AddAttribute("WakeTime",
-                          "Wake-up time: how long packets are delayed if the radio is asleep.",
+                          "Wake-up time of the node's radio: how long packets are delayed if the "
+                          "radio is asleep.",
                           TimeValue(Time()),
                           MakeTimeAccessor(&Radio::m_wakeTime),
                           MakeTimeChecker(Time(), Hours(1)))
             .AddAttribute("SleepAfter",
-                          "Idle time after which the radio goes to sleep. 0: it never sleeps.",
+                          "Idle time after which the node's radio goes to sleep. 0: the radio "
+                          "never sleeps.",
                           TimeValue(Time()),
                           MakeTimeAccessor(&Radio::m_sleepAfter),
                           MakeTimeChecker(Time(), Hours(24)))

@@ -40,17 +40,19 @@ TlsTransport::GetTypeId()
                           MakeStringAccessor(&TlsTransport::m_version),
                           MakeStringChecker())
             .AddAttribute("CipherSuite",
-                          "Cipher suite: aes-128-gcm (with SHA-256) or aes-256-gcm (with SHA-384, "
-                          "OpenSSL's first choice). TLS 1.2 uses it with ECDHE.",
+                          "TLS cipher suite: aes-128-gcm (with SHA-256) or aes-256-gcm (with "
+                          "SHA-384, OpenSSL's first choice). TLS 1.2 combines the chosen cipher "
+                          "with ECDHE key exchange.",
                           StringValue("aes-256-gcm"),
                           MakeStringAccessor(&TlsTransport::m_suite),
                           MakeStringChecker())
             .AddAttribute("Group",
                           "Key exchange group that clients prefer; servers accept all groups. The "
-                          "elliptic curves are x25519 (as in OpenSSL up to 3.4) and p-256. The "
-                          "hybrids are x25519-ml-kem-768 (X25519MLKEM768, as in OpenSSL since 3.5) "
-                          "and p-256-ml-kem-768. ml-kem-512, ml-kem-768 and ml-kem-1024 use ML-KEM "
-                          "alone.",
+                          "elliptic-curve groups are x25519 (OpenSSL's default up to 3.4) and "
+                          "p-256. The hybrid groups, which combine a curve with the post-quantum "
+                          "ML-KEM, are x25519-ml-kem-768 (X25519MLKEM768, OpenSSL's default since "
+                          "3.5) and p-256-ml-kem-768. The groups ml-kem-512, ml-kem-768 and "
+                          "ml-kem-1024 use ML-KEM alone.",
                           StringValue("x25519"),
                           MakeStringAccessor(&TlsTransport::m_group),
                           MakeStringChecker())
@@ -62,8 +64,8 @@ TlsTransport::GetTypeId()
                           MakeBooleanChecker())
             .AddAttribute("Resumption",
                           "Whether clients resume TLS sessions with the session tickets that "
-                          "servers issue. libmosquitto and Go's TLS library do so only if the "
-                          "application enables it.",
+                          "servers issue. libmosquitto and Go's TLS library resume sessions only "
+                          "if the application enables resumption.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&TlsTransport::m_resumption),
                           MakeBooleanChecker())
