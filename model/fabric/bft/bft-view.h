@@ -57,7 +57,7 @@ class BftView
 
     void Stop();
     bool IsStopped() const;
-    bool IsIdle() const; //!< no proposal is under way
+    bool IsIdle() const; //!< no proposal is in flight
     const fabric::BftViewMetadata& GetPosition() const;
 
   private:

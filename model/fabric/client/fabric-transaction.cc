@@ -80,7 +80,7 @@ FabricTransaction::MakeSignedProposal()
     fields.transient = m_request.transient;
     fields.creator = m_signer->GetIdentity().Serialize();
     const auto nonce =
-        m_client->m_environment.crypto->GetRandomBytes().Take(24); // crypto.NonceSize
+        m_client->m_environment.crypto->GetRandomBytes().Take(FabricSigner::NONCE_SIZE);
     fields.nonce.assign(nonce.begin(), nonce.end());
     fields.seconds = m_client->m_epoch + now / 1'000'000'000;
     fields.nanoseconds = static_cast<int32_t>(now % 1'000'000'000);

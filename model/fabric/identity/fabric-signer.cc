@@ -60,13 +60,18 @@ FabricSigner::Sign(const SharedBytes& data) const
     return {numbers->WithLowS().Encode(), signature.cost};
 }
 
+SharedBytes
+FabricSigner::MakeNonce() const
+{
+    return SharedBytes(m_crypto->GetRandomBytes().Take(NONCE_SIZE));
+}
+
 std::string
 FabricSigner::MakeSignatureHeader() const
 {
-    constexpr std::size_t NONCE_SIZE = 24; // [B] common/crypto/random.go
     fabric::SignatureHeader header;
     header.set_creator(m_identity.Serialize().ToString());
-    header.set_nonce(SharedBytes(m_crypto->GetRandomBytes().Take(NONCE_SIZE)).ToString());
+    header.set_nonce(MakeNonce().ToString());
     return EncodeMessage(header).ToString();
 }
 

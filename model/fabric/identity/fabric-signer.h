@@ -37,6 +37,8 @@ namespace iotledger
 class FabricSigner
 {
   public:
+    static constexpr std::size_t NONCE_SIZE = 24; //!< [B] common/crypto/random.go, NonceSize
+
     /// @param privateKey DER PrivateKeyInfo that belongs to the certificate
     FabricSigner(FabricIdentity identity, SharedBytes privateKey, Ptr<Crypto> crypto);
 
@@ -49,6 +51,8 @@ class FabricSigner
 
     /// @return a DER Ecdsa-Sig-Value (RFC 3279, section 2.2.3); the cost includes the hash.
     Costed<SharedBytes> Sign(const SharedBytes& data) const;
+
+    SharedBytes MakeNonce() const; //!< NONCE_SIZE random bytes
 
     /// @return a common.SignatureHeader with its identity and a new nonce.
     std::string MakeSignatureHeader() const;

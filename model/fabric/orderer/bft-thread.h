@@ -36,7 +36,7 @@ class BftThread
     BftThread(Ptr<Process> process, Task idle);
 
     void Post(Task input);
-    void Run(); //!< goes on, unless a step is under way
+    void Run(); //!< continues, unless a step is pending
 
     /// @name Steps
     /// @{

@@ -46,8 +46,7 @@ BftVerifier::Vote(const OrderedBlock& block) const
     const auto& signer = *m_context.environment.signer;
     fabric::IdentifierHeader identifier;
     identifier.set_identifier(m_id);
-    const auto nonce = signer.GetCrypto()->GetRandomBytes().Take(24); // crypto.NonceSize
-    identifier.set_nonce(SharedBytes(nonce).ToString());
+    identifier.set_nonce(signer.MakeNonce().ToString());
     fabric::BftSignedFields fields;
     fields.set_identifier_header(identifier.SerializeAsString());
     fields.set_block_header(block.EncodeHeader());

@@ -21,7 +21,6 @@ namespace
 {
 
 constexpr uint64_t INDEX_BYTES = 4096; //!< [B] of a write to the index, a page
-constexpr uint32_t NONCE_SIZE = 24;    //!< [B] common/crypto/random.go, NonceSize
 
 /// @return the last block on disk.
 OrderedBlock
@@ -33,7 +32,7 @@ GetLastBlock(const BlockStore& store)
 SharedBytes
 DrawNonce(UniformRandomVariable& random)
 {
-    std::vector<uint8_t> nonce(NONCE_SIZE);
+    std::vector<uint8_t> nonce(FabricSigner::NONCE_SIZE);
     for (auto& byte : nonce)
     {
         byte = static_cast<uint8_t>(random.GetInteger(0, 255));

@@ -64,9 +64,9 @@ Falsify(OrdererLie lie, const SharedBytes& bytes, const FabricSigner& signer)
     }
     const auto ordered = OrderedBlock::Parse(falsified);
     const auto state = ordered->GetRaftState().value_or(RaftBlockState());
-    const SharedBytes nonce(signer.GetCrypto()->GetRandomBytes().Take(24)); // crypto.NonceSize
     Time cost;
-    const auto made = ordered->Sign(ordered->GetLastConfig(), state, signer, nonce, cost);
+    const auto made =
+        ordered->Sign(ordered->GetLastConfig(), state, signer, signer.MakeNonce(), cost);
     return {made.GetBytes(), cost};
 }
 
