@@ -30,8 +30,8 @@ LLVMFuzzerTestOneInput(const uint8_t* data, std::size_t size)
     {
         schedule.Step();
     }
-    const bool hasRecovered = schedule.Heal(Minutes(5));
+    const auto end = schedule.Heal();
     NS_ABORT_MSG_UNLESS(schedule.GetViolation().empty(), schedule.GetViolation());
-    NS_ABORT_MSG_UNLESS(hasRecovered || schedule.IsChangingView(), schedule.Describe());
+    NS_ABORT_MSG_IF(end == BftSchedule::End::UNEXPLAINED, schedule.Describe());
     return 0;
 }

@@ -48,7 +48,7 @@ BftSchedule::Member::Start()
         ++starts;
         m_schedule.m_coverage.resumed += log.proposal && log.sequence == ledger.size() ? 1 : 0;
         node.emplace(id, m_schedule.m_ids, m_schedule.m_options, *this, ledger.back());
-        node->Start(BftRecord(log), m_schedule.m_now);
+        node->Start(BftRecord(log), m_schedule.m_now, m_schedule.m_draw(100) / 100.0);
     }
 }
 
@@ -104,6 +104,10 @@ BftSchedule::Member::GetDeadline() const
 void
 BftSchedule::Member::Send(const std::vector<uint64_t>& to, const fabric::BftMessage& message)
 {
+    if (message.has_view_data())
+    {
+        report = BftViewData::Read(message.view_data());
+    }
     for (const auto receiver : to)
     {
         const auto post = [this, receiver](const fabric::BftMessage& sent) {
@@ -305,6 +309,7 @@ void
 BftSchedule::Member::NotifyComplaint(uint64_t nextView, const char* /* cause */)
 {
     asked = nextView;
+    m_schedule.m_lastComplaint = m_schedule.m_now;
 }
 
 } // namespace iotledger

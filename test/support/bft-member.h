@@ -49,6 +49,7 @@ class BftSchedule::Member : public BftApplication
     std::vector<BftDecision> ledger;
     BftRecord log;
     uint64_t asked{0};  //!< the last view that it has asked for
+    std::optional<BftViewData> report; //!< the last that it sent to a next leader
     uint64_t newest{0}; //!< number of the newest request in its ledger
 
   private:

@@ -122,12 +122,13 @@ BftSchedule::Submit(bool isForAll)
     }
 }
 
-bool
-BftSchedule::Heal(Time patience)
+BftSchedule::End
+BftSchedule::Heal()
 {
     for (auto& [ends, link] : m_links)
     {
         link.isCut = false;
+        link.delay = Link().delay;
     }
     for (const auto& member : m_members)
     {
@@ -138,15 +139,21 @@ BftSchedule::Heal(Time patience)
     const auto isBehind = [before = m_requests](const auto& member) {
         return member->newest <= before;
     };
-    for (const auto end = m_now + patience; m_now < end; Run(Seconds(5)))
+    const Time period = Minutes(5);
+    auto outcome = End::UNEXPLAINED;
+    for (const auto last = m_now + Hours(1); outcome == End::UNEXPLAINED && m_now < last;)
     {
-        if (std::none_of(m_members.begin(), m_members.end(), isBehind))
+        for (const auto end = m_now + period; m_now < end; Run(Seconds(5)))
         {
-            return true;
+            if (std::none_of(m_members.begin(), m_members.end(), isBehind))
+            {
+                return End::RECOVERED;
+            }
+            Submit(true);
         }
-        Submit(true);
+        outcome = ExplainStall(period);
     }
-    return false;
+    return outcome;
 }
 
 void
@@ -227,14 +234,45 @@ BftSchedule::Check(const Member& member)
     }
 }
 
-bool
-BftSchedule::IsChangingView() const
+BftSchedule::End
+BftSchedule::ExplainStall(Time quiet) const
 {
-    const std::size_t waiting =
-        std::count_if(m_members.begin(), m_members.end(), [](const auto& member) {
-            return member->asked > member->node->GetView();
-        });
-    return waiting > m_ids.size() - CountBftQuorum(m_ids.size());
+    const auto quorum = CountBftQuorum(m_ids.size());
+    std::map<std::pair<uint64_t, bool>, std::size_t> groups; // by view, and whether it is awaited
+    std::size_t largest = 0;
+    uint64_t latest = 0;
+    for (const auto& member : m_members)
+    {
+        const auto view = member->node->GetView();
+        largest =
+            std::max(largest, ++groups[{std::max(view, member->asked), member->asked > view}]);
+        latest = std::max(latest, member->asked);
+    }
+    if (m_lastComplaint + quiet <= m_now)
+    {
+        return largest < quorum ? End::SPLIT : End::UNEXPLAINED;
+    }
+    std::size_t asking = 0;
+    std::vector<BftViewData> reports;
+    for (const auto& member : m_members)
+    {
+        // Their timeouts do not end at the same time.
+        if (const auto& report = member->report;
+            report && member->asked > member->node->GetView() && member->asked + 1 >= latest)
+        {
+            ++asking;
+            if (!report->inFlight ||
+                report->inFlight->GetSequence() > report->lastDecision.proposal->GetSequence())
+            {
+                reports.push_back(*report);
+            }
+        }
+    }
+    if (asking < quorum || FindInFlight(reports, CountToleratedFaults(m_ids.size()), quorum))
+    {
+        return End::UNEXPLAINED;
+    }
+    return reports.size() < quorum ? End::STALE : End::UNDECIDABLE;
 }
 
 std::string
@@ -244,8 +282,19 @@ BftSchedule::Describe() const
     for (const auto& member : m_members)
     {
         text << "node " << member->id << ": view " << member->node->GetView() << ", asked for "
-             << member->asked << ", decided " << member->ledger.size() - 1 << ", logged kind "
-             << static_cast<int>(member->log.kind) << " in view " << member->log.view << "\n";
+             << member->asked << ", decided " << member->ledger.size() - 1;
+        if (const auto& report = member->report)
+        {
+            text << ", reported for view " << report->nextView;
+            if (report->inFlight)
+            {
+                text << (report->isPrepared ? " the prepared" : " the") << " proposal "
+                     << report->inFlight->GetSequence() << " of view "
+                     << report->inFlight->metadata.view_id() << ": "
+                     << report->inFlight->fields.payload();
+            }
+        }
+        text << "\n";
     }
     return text.str();
 }

@@ -53,13 +53,24 @@ class BftSchedule
 
     void Step(); //!< one fault, repair or request, and some time
 
-    /// Ends all faults and lies, and submits requests to all nodes for up to @p patience.
-    /// @return whether every node has decided one of these
-    bool Heal(Time patience);
+    /// How a schedule ends. The three stalls are states that SmartBFT cannot leave.
+    /// Source: hyperledger-labs/SmartBFT at eb005eef, internal/bft/viewchanger.go.
+    enum class End
+    {
+        RECOVERED, //!< every node has decided a request that was submitted after the faults
+        /// No quorum is in a view or asks for the same one, and no node moves on, since a node
+        /// counts only votes for the view after its own (processMsg).
+        SPLIT,
+        /// Too many of the nodes that change the view report a proposal that is older than their
+        /// last decision, and such a report is refused (ValidateInFlight).
+        STALE,
+        /// Their reports neither confirm a prepared proposal nor rule it out (CheckInFlight).
+        UNDECIDABLE,
+        UNEXPLAINED, //!< none of these after an hour
+    };
 
-    /// @return whether so many nodes wait for a view that the others are no quorum. SmartBFT can
-    /// wait permanently.
-    bool IsChangingView() const;
+    /// Ends all faults, delays and lies, and submits requests to all nodes.
+    End Heal();
 
     /// @return each node's view, what it has asked for and decided, and its proposal in flight.
     std::string Describe() const;
@@ -78,6 +89,9 @@ class BftSchedule
         uint64_t overflows{0};
     };
 
+    /// @param quiet how long no node must have asked for a view to count as split
+    End ExplainStall(Time quiet) const;
+
     Member& Pick();
     void Divide();
     void Submit(bool isForAll);
@@ -92,6 +106,7 @@ class BftSchedule
     std::map<std::pair<uint64_t, uint64_t>, Link> m_links; //!< by sender and receiver
     std::multimap<Time, std::function<void()>> m_events;
     Time m_now;
+    Time m_lastComplaint;
     uint64_t m_requests{0};
     std::set<uint64_t> m_deceived;                 //!< who gets twins, and votes for them
     std::map<std::string, BftProposalPtr> m_twins; //!< by the original's digest

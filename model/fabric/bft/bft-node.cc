@@ -46,10 +46,10 @@ BftNode::BftNode(uint64_t id,
 }
 
 void
-BftNode::Start(const BftRecord& logged, Time now)
+BftNode::Start(const BftRecord& logged, Time now, double phase)
 {
     m_state.now = now;
-    m_nextTick = now + Seconds(TICK);
+    m_nextTick = now + Seconds(TICK * (1 - phase));
     m_logged = logged;
     const auto& last = m_state.checkpoint.proposal->metadata;
     const auto decided = m_state.GetDecided();

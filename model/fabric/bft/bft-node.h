@@ -51,7 +51,9 @@ class BftNode
     BftNode& operator=(const BftNode&) = delete;
 
     /// @param logged the last record of the write-ahead log
-    void Start(const BftRecord& logged, Time now);
+    /// @param phase from 0 to 1: the part of a tick that has passed, since nodes do not start in
+    /// step
+    void Start(const BftRecord& logged, Time now, double phase);
 
     /// Puts a valid request into the pool. It never calls the application.
     void Submit(const BftRequestId& id,

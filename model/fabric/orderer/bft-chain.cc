@@ -132,7 +132,7 @@ BftChain::Start()
             link->OpenNodeStream(m_ledger.GetConfig().channel, m_id);
         }
     }
-    m_node.Start(m_log ? *m_log : BftRecord(), Simulator::Now());
+    m_node.Start(m_log ? *m_log : BftRecord(), Simulator::Now(), m_context.random->GetValue(0, 1));
     m_thread.Run();
 }
 

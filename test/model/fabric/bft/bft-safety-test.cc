@@ -36,16 +36,16 @@ RunBftSchedules(uint64_t size, uint64_t liars, uint64_t count)
         {
             schedule.Step();
         }
-        const bool hasRecovered = schedule.Heal(Minutes(10));
+        const auto end = schedule.Heal();
         if (!schedule.GetViolation().empty() && tally.violations++ == 0)
         {
             tally.firstViolation = schedule.GetViolation() + ", seed " + std::to_string(seed);
         }
-        else if (schedule.GetViolation().empty() && !hasRecovered)
+        else if (schedule.GetViolation().empty() && end != BftSchedule::End::RECOVERED)
         {
             ++tally.stalls;
-            EXPECT_TRUE(schedule.IsChangingView()) << "seed " << seed << "\n"
-                                                   << schedule.Describe();
+            EXPECT_NE(end, BftSchedule::End::UNEXPLAINED) << "seed " << seed << "\n"
+                                                          << schedule.Describe();
         }
         const auto& coverage = schedule.GetCoverage();
         tally.coverage.decisions += coverage.decisions;
