@@ -13,12 +13,13 @@ find_package(yaml-cpp QUIET)
 find_package(PkgConfig QUIET)
 if(PkgConfig_FOUND)
   pkg_check_modules(nghttp2 QUIET IMPORTED_TARGET libnghttp2)
+  pkg_check_modules(pcre2 QUIET IMPORTED_TARGET libpcre2-8)
 endif()
 find_package(Boost QUIET)
 find_package(nlohmann_json 3 QUIET)
 
 set(iot_ledger_libraries OpenSSL::SSL OpenSSL::Crypto protobuf::libprotobuf PkgConfig::nghttp2
-                         Boost::headers nlohmann_json::nlohmann_json
+                         PkgConfig::pcre2 Boost::headers nlohmann_json::nlohmann_json
 )
 if(TARGET yaml-cpp::yaml-cpp) # since yaml-cpp 0.8
   list(APPEND iot_ledger_libraries yaml-cpp::yaml-cpp)
@@ -34,6 +35,6 @@ foreach(target IN LISTS iot_ledger_libraries ITEMS protobuf::protoc)
 endforeach()
 if(iot_ledger_missing)
   set(iot_ledger_missing
-      "not found:${iot_ledger_missing} (needed are OpenSSL 3, protobuf with protoc, nghttp2, pkg-config, Boost, nlohmann-json 3 and yaml-cpp)"
+      "not found:${iot_ledger_missing} (needed are OpenSSL 3, protobuf with protoc, nghttp2, PCRE2, pkg-config, Boost, nlohmann-json 3 and yaml-cpp)"
   )
 endif()

@@ -63,100 +63,175 @@ WriteIndexJson(const ScenarioValue& value, bool isSelector = false)
     return value.IsMap() ? "{" + text + "}" : "[" + text + "]";
 }
 
-/// Collects the indexes of one chaincode.
-struct IndexReader
+/// @param entry of the key `indexes`: a field, a list of fields, or a definition
+/// @return its collection (empty: the public state) and its index
+std::pair<std::string, CouchIndex>
+ReadIndexEntry(const ScenarioValue& entry, const std::string& name)
 {
-    /// @param got what an error quotes
-    void Add(const std::string& collection,
-             const std::string& json,
-             const ScenarioLocation& location,
-             const std::string& got) const
+    ScenarioValue definition = entry;
+    if (entry.kind != ScenarioValue::Kind::MAP)
     {
-        CouchIndex index;
-        try
-        {
-            index = CouchIndex::Parse(json);
-        }
-        catch (const std::invalid_argument& error)
-        {
-            throw ScenarioError(location, spec.GetKey("indexes"), error.what(), got);
-        }
-        auto& own =
-            indexes[collection.empty() ? spec.name : GetPrivateNamespace(spec.name, collection)];
-        const auto same = std::find_if(own.begin(), own.end(), [&index](const CouchIndex& other) {
-            return other.design == index.design && other.name == index.name;
-        });
-        (same == own.end() ? own.emplace_back() : *same) = std::move(index);
+        definition = {};
+        definition.Put("fields", entry);
     }
-
-    /// @param entry a field, a list of fields, or a definition
-    void ReadEntry(const ScenarioValue& entry) const
+    if (!definition.Find("index")) // its keys may stand beside name and ddoc
     {
-        ScenarioValue definition = entry;
-        if (entry.kind != ScenarioValue::Kind::MAP)
+        for (const std::string key : {"fields", "partial_filter_selector"})
         {
-            definition = {};
-            definition.Put("fields", entry);
-        }
-        if (!definition.Find("index")) // its keys may stand beside name and ddoc
-        {
-            for (const std::string key : {"fields", "partial_filter_selector"})
+            if (const auto* value = definition.Find(key))
             {
-                if (const auto* value = definition.Find(key))
-                {
-                    const bool isOne = key == "fields" && value->IsScalar();
-                    definition.PutPath("index." + key,
-                                       isOne ? ScenarioValue::MakeList({*value}) : *value);
-                    definition.Erase(key);
-                }
+                const bool isOne = key == "fields" && value->IsScalar();
+                definition.PutPath("index." + key,
+                                   isOne ? ScenarioValue::MakeList({*value}) : *value);
+                definition.Erase(key);
             }
         }
-        const auto collection = GetField(definition, "collection");
-        if (definition.Find("collection") && collection.text.empty())
+    }
+    const auto collection = GetField(definition, "collection");
+    if (definition.Find("collection") && collection.text.empty())
+    {
+        RefuseValue(collection, name, "the name of a collection");
+    }
+    definition.Erase("collection");
+    try
+    {
+        return {collection.text, CouchIndex::Parse(WriteIndexJson(definition))};
+    }
+    catch (const std::invalid_argument& error)
+    {
+        throw ScenarioError(entry.location, name, error.what(), WriteYamlLine(entry));
+    }
+}
+
+/// @return what ReadIndexEntry reads.
+ScenarioValue
+MakeIndexEntry(const std::string& collection, const CouchIndex& index)
+{
+    std::vector<ScenarioValue> fields;
+    std::transform(index.fields.begin(),
+                   index.fields.end(),
+                   std::back_inserter(fields),
+                   ScenarioValue::MakeScalar);
+    ScenarioValue entry;
+    entry.Put("fields", ScenarioValue::MakeList(fields));
+    for (const auto& [key, text] : {std::pair{"partial_filter_selector", index.filter},
+                                    {"ddoc", index.design},
+                                    {"name", index.name},
+                                    {"collection", collection}})
+    {
+        if (!text.empty())
         {
-            RefuseValue(collection, spec.GetKey("indexes"), "the name of a collection");
+            entry.Put(key, ScenarioValue::MakeScalar(text));
         }
-        definition.Erase("collection");
-        Add(collection.text, WriteIndexJson(definition), entry.location, WriteYamlLine(entry));
     }
+    return entry;
+}
 
-    /// @return the paths in a folder, in the order of their names; none if there is no such folder
-    static std::set<std::filesystem::path> List(const std::filesystem::path& folder)
+/// Reads the index files of one chaincode.
+struct IndexFiles
+{
+    /// @param folder a META-INF/statedb/couchdb, or one in it @param root that
+    /// META-INF/statedb/couchdb
+    void Read(const std::filesystem::path& folder, const std::filesystem::path& root)
     {
+        static const TextPattern place("(collections/[A-Za-z0-9_-]+/)?indexes/.*[.]json");
         std::error_code ignored;
-        return {std::filesystem::directory_iterator(folder, ignored),
-                std::filesystem::directory_iterator()};
-    }
-
-    void ReadFolder(const std::filesystem::path& folder, const std::string& collection) const
-    {
-        for (const auto& path : List(folder / "indexes"))
+        const std::set<std::filesystem::path> paths{
+            std::filesystem::directory_iterator(folder, ignored),
+            std::filesystem::directory_iterator()};
+        for (const auto& path : paths)
         {
-            if (path.extension() != ".json" || path.filename().string().front() == '.')
+            const auto relative = path.lexically_relative(root);
+            if (path.filename().string().front() == '.')
             {
                 continue;
             }
-            const ScenarioLocation location{path.string(), 0};
-            std::string text;
-            try
+            if (std::filesystem::is_directory(path, ignored))
             {
-                text = ReadInputFile(location.file, LARGEST_TEXT_FILE);
+                Read(path, root);
             }
-            catch (const std::invalid_argument& error)
+            else if (!place.Matches(relative.string()))
             {
-                throw ScenarioError(location,
-                                    spec.GetKey("indexes"),
-                                    "a readable file",
-                                    error.what());
+                warnings.push_back(path.string() + ": " + key +
+                                   ": ignored, and Fabric does not package a chaincode with this "
+                                   "file; indexes belong in META-INF/statedb/couchdb/indexes");
             }
-            text = ToUtf8(text);
-            Add(collection, text, location, text);
+            else
+            {
+                const bool isPrivate = *relative.begin() == "collections";
+                ReadFile(path.string(), isPrivate ? std::next(relative.begin())->string() : "");
+            }
         }
     }
 
-    const ChaincodeSpec& spec;
-    CouchState::Indexes& indexes;
+    void ReadFile(const std::string& path, const std::string& collection)
+    {
+        std::string text;
+        try
+        {
+            text = ToUtf8(ReadInputFile(path, LARGEST_TEXT_FILE));
+        }
+        catch (const std::invalid_argument& error)
+        {
+            throw ScenarioError({path, 0}, key, "a readable file", error.what());
+        }
+        try
+        {
+            entries.push_back(MakeIndexEntry(collection, CouchIndex::Parse(text)));
+        }
+        catch (const CouchIndex::Refusal& error)
+        {
+            warnings.push_back(path + ": " + key + ": ignored, as on a real peer: expected " +
+                               error.what());
+        }
+        catch (const std::invalid_argument& error)
+        {
+            throw ScenarioError({path, 0}, key, error.what(), text);
+        }
+    }
+
+    std::string key;
+    std::vector<ScenarioValue> entries{}; //!< as in the key `indexes`
+    std::vector<std::string> warnings{};
 };
+
+IndexFiles
+ReadOwnIndexFiles(const ChaincodeSpec& spec)
+{
+    IndexFiles files{spec.GetKey("indexes")};
+    if (const std::filesystem::path top = ChaincodeSource(spec.source).Find("META-INF");
+        !top.empty())
+    {
+        files.Read(top, top / "statedb/couchdb");
+    }
+    return files;
+}
+
+/// @param written the path of a folder with index files, or of one above it up to the chaincode's
+IndexFiles
+ReadNamedIndexFiles(const ScenarioValue& written, const std::string& key)
+{
+    const std::filesystem::path folder = ResolvePath(written.text, written.location);
+    for (const auto* below : {"META-INF/statedb/couchdb", "statedb/couchdb", "couchdb", ".", ".."})
+    {
+        std::error_code ignored;
+        const auto root = (folder / below).lexically_normal();
+        IndexFiles files{key};
+        for (const auto* name : {"collections", "indexes"})
+        {
+            const auto part = root / name;
+            if (below != std::string("..") || std::filesystem::equivalent(part, folder, ignored))
+            {
+                files.Read(part, root);
+            }
+        }
+        if (!files.entries.empty() || !files.warnings.empty())
+        {
+            return files;
+        }
+    }
+    RefuseValue(written, key, "a folder with index files, such as ./META-INF");
+}
 
 } // namespace
 
@@ -166,31 +241,24 @@ ReadCouchIndexes(const ScenarioFields& scenario)
     CouchState::Indexes indexes;
     for (const auto& spec : ReadChaincodes(scenario))
     {
-        const IndexReader reader{spec, indexes};
-        const auto* written = scenario.Find(spec.GetKey("indexes"));
-        if (written && written->kind == ScenarioValue::Kind::LIST)
+        const auto key = spec.GetKey("indexes");
+        const auto* written = scenario.Find(key);
+        if (written && written->text == NO_INDEXES)
         {
-            for (const auto& entry : written->items)
-            {
-                reader.ReadEntry(entry);
-            }
+            continue;
         }
-        else if (written)
+        const auto entries = !written ? ReadOwnIndexFiles(spec).entries
+                             : written->kind == ScenarioValue::Kind::LIST ? written->items
+                                                                          : std::vector{*written};
+        for (const auto& entry : entries)
         {
-            if (written->text != NO_INDEXES)
-            {
-                reader.ReadEntry(*written);
-            }
-        }
-        else if (const std::filesystem::path root =
-                     ChaincodeSource(spec.source).Find("META-INF/statedb/couchdb");
-                 !root.empty())
-        {
-            reader.ReadFolder(root, "");
-            for (const auto& collection : IndexReader::List(root / "collections"))
-            {
-                reader.ReadFolder(collection, collection.filename().string());
-            }
+            auto [collection, index] = ReadIndexEntry(entry, key);
+            auto& own = indexes[collection.empty() ? spec.name
+                                                   : GetPrivateNamespace(spec.name, collection)];
+            const auto same = std::find_if(own.begin(), own.end(), [&index = index](auto& other) {
+                return other.design == index.design && other.name == index.name;
+            });
+            (same == own.end() ? own.emplace_back() : *same) = std::move(index);
         }
     }
     return indexes;
@@ -204,6 +272,7 @@ ReadStateDatabase(ScenarioPoint& point)
     {
         point.Set(database, "LevelDB");
     }
+    const bool areUsed = point.GetText(database) == "CouchDB";
     for (const auto& spec : ReadChaincodes(point))
     {
         const auto key = spec.GetKey("indexes");
@@ -212,8 +281,20 @@ ReadStateDatabase(ScenarioPoint& point)
         {
             point.Set(key, NO_INDEXES); // an empty list would be dropped, and mean the default
         }
+        else if (written &&
+                 (written->text.find('/') != std::string::npos || written->text == "META-INF"))
+        {
+            const auto files = ReadNamedIndexFiles(*written, key);
+            point.AddWarnings(files.warnings);
+            point.Edit(key) = files.entries.empty() ? ScenarioValue::MakeScalar(NO_INDEXES)
+                                                    : ScenarioValue::MakeList(files.entries);
+        }
+        else if (!written && areUsed)
+        {
+            point.AddWarnings(ReadOwnIndexFiles(spec).warnings);
+        }
     }
-    if (point.GetText(database) == "CouchDB")
+    if (areUsed)
     {
         ReadCouchIndexes(point);
     }

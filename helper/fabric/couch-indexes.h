@@ -24,14 +24,15 @@ class ScenarioPoint;
  *     META-INF/statedb/couchdb/indexes/NAME.json
  *     META-INF/statedb/couchdb/collections/COLLECTION/indexes/NAME.json
  *
- * As in CouchDB, an index replaces an earlier one with the same ddoc and name. Internal.
+ * As in CouchDB, an index replaces an earlier one with the same ddoc and name. As on a peer, a file
+ * that only CouchDB refuses is skipped. Internal.
  *
- * @throws ScenarioError for an index that Fabric or CouchDB would refuse
+ * @throws ScenarioError for any other index that Fabric or CouchDB would refuse
  */
 CouchState::Indexes ReadCouchIndexes(const ScenarioFields& scenario);
 
-/// Gives `fabric.stateDatabase` and `indexes` their usual spellings, and checks the indexes if they
-/// are used. Internal. @throws ScenarioError
+/// Gives `fabric.stateDatabase` and `indexes` their usual spellings, replaces a folder in `indexes`
+/// by its definitions, and checks the indexes if they are used. Internal. @throws ScenarioError
 void ReadStateDatabase(ScenarioPoint& point);
 
 } // namespace iotledger

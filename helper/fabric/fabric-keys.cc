@@ -226,11 +226,12 @@ DescribeFabric()
             "Database for the world state of each peer. CouchDB runs as a process on the peer's "
             "host, and supports rich queries. goleveldb is the name of LevelDB in core.yaml.")
             .WithChoices({"LevelDB", "CouchDB", "goleveldb"}),
-        Structure("fabric.indexes", Shape::OWN, "a list of indexes, or none",
-            "The chaincode's CouchDB indexes, or none. Each entry is a field, a list of fields, or "
+        Structure("fabric.indexes", Shape::OWN, "a list of indexes, a folder, or none",
+            "The chaincode's CouchDB indexes: a list, the path of a META-INF folder, or none. Each "
+            "entry of a list is a field, a list of fields, or "
             "a definition such as { fields: [type, owner], ddoc: d, name: n, collection: c }. "
             "Default: the files in META-INF/statedb/couchdb of the chaincode's folder.").Optional(),
-        Structure("fabric.chaincodes.*.indexes", Shape::OWN, "a list of indexes, or none",
+        Structure("fabric.chaincodes.*.indexes", Shape::OWN, "a list of indexes, a folder, or none",
             "This chaincode's CouchDB indexes, in the same format as fabric.indexes.").Optional(),
         Attribute("fabric.couchDBConfig.cacheSize", "CouchDb", "CacheSize")
             .OnlyWith({{"fabric.stateDatabase", "CouchDB"}}),

@@ -210,11 +210,13 @@ def test_no_process_outlives_a_run_that_is_interrupted_or_killed(tmp_path, numbe
 
 @pytest.mark.parametrize("value, hint", [
     ("./absent", "no such file"), ("./empty", "neither package.json nor go.mod"), ("broken", "not a JSON object"),
+    ("./below", "run `go build` in it"),
     ("./broken/package.json", "not executable"), ("./large", "at most 5,000 files and 100 MB"),
     ("192.0.2.1:9999", "host must be localhost"), ("chaincode.invalid:9999", "host must be"),
     ("0.0.0.0:9999", "host must be"), ("127.0.0.1:99999", "port from 1")])
 def test_what_is_no_chaincode_is_refused_when_the_scenario_is_read(tmp_path, value, hint):
     (tmp_path / "empty").mkdir()
+    script(tmp_path / "below" / "main.go", "")
     (package(tmp_path / "broken") / "package.json").write_text("{")
     with open(package(tmp_path / "large") / "data", "wb") as file:
         file.truncate(101 << 20)
@@ -280,6 +282,24 @@ def test_an_error_at_the_start_is_named_with_the_file_in_the_folder_of_the_user(
 
     with pytest.raises(il.RunError, match=f"exit code 1 .SyntaxError: no luck.\n{folder}/start.sh:2"):
         il.run(load("any", chaincode=folder))
+
+
+def test_a_build_that_installs_leaves_the_packages_of_the_user_alone(tmp_path, monkeypatch):
+    tool(tmp_path, monkeypatch, "npm", "test -e node_modules/@s/a/start.sh && rm -r node_modules/@s/* node_modules/*")
+    folder = package(tmp_path / "cc", scripts={"start": "./start.sh", "prestart": "npm ci"}, version="1.2.3",
+                     dependencies={"@s/a": "1", "b": "1"})
+    packages = [package(folder / "node_modules" / name) for name in ("@s/a", "b")]
+
+    assert answers(ledger(folder), "variable npm_package_version") == ["1.2.3"]
+    assert all((own / "start.sh").exists() for own in packages)
+
+
+def test_a_package_without_a_start_script_runs_with_a_warning(tmp_path, monkeypatch):
+    tool(tmp_path, monkeypatch, "fabric-chaincode-node", f'shift; exec "{FAKE}" "$@"')
+
+    result = il.run(load("any", chaincode=package(tmp_path / "cc", scripts={})))
+
+    assert "has no start script" in str(result.manifest["warnings"])
 
 
 def test_prestart_runs_once_for_all_peers_and_runs(tmp_path, monkeypatch):

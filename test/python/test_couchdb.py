@@ -4,6 +4,8 @@
 """What CouchDB costs, held to the measured runs and to its attributes, and how a scenario names it and its indexes."""
 
 import json
+import subprocess
+import sys
 from pathlib import Path
 
 import iotledger as il
@@ -211,3 +213,22 @@ def test_the_indexes_in_a_chaincode_s_folder_are_read(tmp_path, folder):
 
     with pytest.raises(ValueError, match="owner.json: fabric.indexes: expected fields or partial_filter_selector"):
         il.Scenario.of(own)
+
+
+# Fabric v3.1.4, internal/ccmetadata/validators.go and statecouchdb.go (ProcessIndexesForChaincodeDeploy)
+@pytest.mark.parametrize("name, fields, said", [
+    ("indexes/a.json", [{"a": "asc"}, {"b": "desc"}], "ignored, as on a real peer: expected a value of fields"),
+    ("indexes/a.json", [{"a": "DESC"}], "ignored, as on a real peer"),
+    ("a.json", ["a"], "Fabric does not package a chaincode with this file"),
+    ("index/a.json", ["a"], "Fabric does not package a chaincode with this file")])
+def test_an_index_file_that_has_no_effect_gets_a_warning(tmp_path, name, fields, said):
+    (tmp_path / "package.json").write_text("{}")
+    path = tmp_path / "META-INF/statedb/couchdb" / name
+    path.parent.mkdir(parents=True)
+    path.write_text(json.dumps({"index": {"fields": fields}}))
+    (tmp_path / "s.yaml").write_text(json.dumps({**scenario(chaincode="."), "workload": workload("Get", "a")}))
+
+    done = subprocess.run([sys.executable, "-m", "iotledger", "check", tmp_path / "s.yaml"], capture_output=True,
+                          text=True)
+
+    assert done.returncode == 0 and said in " ".join((done.stdout + done.stderr).split())

@@ -37,6 +37,10 @@ class Documents:
             bookmark = page.bookmark
         return pages
 
+    def page(self, state, query, bookmark):
+        page = state.page(2, json.loads(bookmark), query=json.loads(query))
+        return [key for key, _ in page.items], page.bookmark
+
     def count(self, state, query, key):
         state[key] = len(state.query(json.loads(query)))
 
@@ -92,6 +96,13 @@ SELECTORS = [
     ({"cast": {"$elemMatch": {"name": "Ann", "age": {"$gt": 20}}}}, "c"), ({"genre": {"$allMatch": {"$gt": "d"}}}, "a"),
     ({"cameras": {"$keyMapMatch": {"$eq": "main"}}}, "a"), ({"_id": {"$gt": "c"}}, "de"),
     ({"_id": {"$gt": None}}, "abcde"), ({"title": {"$lt": "B"}}, "bc"),
+    # mango_cursor.erl, maybe_noop_range
+    ({"$or": []}, ""), ({"$and": []}, ""), ({"$nor": []}, ""), ({"year": 1980, "$or": []}, "b"),
+    # mango_selector.erl: norm_negations does not descend into the condition of a field
+    ({"cast": {"$elemMatch": {"$not": {"age": 30}}}}, "c"), ({"cast": {"$allMatch": {"$not": {"age": 30}}}}, ""),
+    # pcrepattern(3)
+    ({"title": {"$regex": r"\Aairplane\z"}}, "b"), ({"title": {"$regex": r"r\hW"}}, "a"),
+    ({"title": {"$regex": r"^\x61i"}}, "b"), ({"title": {"$regex": "x{y}|[]]|(?<n>W)a++r"}}, "a"),
 ]
 
 
@@ -101,13 +112,13 @@ def test_each_operator_selects_what_couchdb_documents():
     assert [(selector, "".join(keys)) for (selector, _), keys in zip(SELECTORS, answers)] == SELECTORS
 
 
-def test_a_pattern_that_takes_too_many_steps_or_too_much_stack_does_not_match():
+def test_a_pattern_that_takes_too_many_steps_does_not_match():
     documents = {"few": {"v": "aaa"}, "steps": {"v": "a" * 40 + "!"}, "stack": {"v": "ab" * 100_000}}
 
     answers, _ = ask(documents, [("keys", {"selector": {"v": {"$regex": pattern}}})
                                  for pattern in ("^(a+)+$", "^(a|b)*$", "^[ab]*$", "(" * 5000 + ")" * 5000)])
 
-    assert answers[:3] == [["few"], ["few"], ["few", "stack"]]
+    assert answers[:3] == [["few"], ["few", "stack"], ["few", "stack"]]
     assert "Bad argument for operator $regex" in answers[3]
 
 
@@ -185,6 +196,44 @@ def test_pages_fields_skip_and_limit():
     assert answers == [keys, [keys[:5], keys[5:10], keys[10:]], [keys[:11], keys[11:]], [keys[:6], keys[6:]],
                        [keys[1:4], keys[5:8], keys[9:]], ['{"more":{"a":11},"owner":"o2"}']]
     assert list(rows["returned"][:2]) == [7, 5]
+
+
+def test_the_next_page_lacks_a_match_if_the_last_of_the_previous_page_was_deleted():
+    # mango_json_bookmark.erl, update_args: a page starts at the bookmark's row, and skips one.
+    pages = []
+
+    async def caller(node):
+        await node.submit("store", json.dumps({key: {"v": 1} for key in "abcde"}))
+        first, bookmark = json.loads((await node.evaluate("page", '{"selector": {"v": 1}}', '""')).value)
+        await node.submit("store", '{"b": null}')
+        second, _ = json.loads((await node.evaluate("page", '{"selector": {"v": 1}}', json.dumps(bookmark))).value)
+        pages.extend([first, second])
+
+    run(caller)
+
+    assert pages == [["a", "b"], ["d", "e"]]
+
+
+def index_file(folder, name, text):
+    (folder / name).parent.mkdir(parents=True, exist_ok=True)
+    (folder / name).write_text(text)
+
+
+@pytest.mark.parametrize("named", ["", "META-INF", "META-INF/statedb/couchdb/", "META-INF/statedb/couchdb/indexes"])
+def test_indexes_can_name_the_folder_of_their_files(tmp_path, named):
+    index_file(tmp_path, "META-INF/statedb/couchdb/indexes/v.json", json.dumps(
+        {"index": {"fields": [{"v": "desc"}], "partial_filter_selector": {"kind": "1"}}, "ddoc": "d", "name": "n"}))
+    documents = {"a": {"v": 2, "kind": "1"}, "b": {"v": 1, "kind": "1"}, "c": {"v": 0, "kind": 1}}
+
+    answers, _ = ask(documents, [("keys", {"selector": {}, "sort": ["v"], "use_index": ["d", "n"]})],
+                     indexes=f"{tmp_path}/{named}")
+
+    assert answers == [["b", "a"]]
+
+
+def test_a_folder_without_index_files_is_refused(tmp_path):
+    with pytest.raises(il.ScenarioError, match="fabric.indexes: expected a folder with index files"):
+        ask({}, [], indexes=f"{tmp_path}/absent")
 
 
 def test_wrong_queries_get_couchdb_s_errors():

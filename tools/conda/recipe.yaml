@@ -65,6 +65,7 @@ outputs:
         - libprotobuf
         - nlohmann_json
         - openssl 3.*
+        - pcre2
         - pybind11
         - python
         - yaml-cpp

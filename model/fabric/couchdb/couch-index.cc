@@ -8,7 +8,8 @@
 
 #include "mango-query.h"
 
-#include <stdexcept>
+#include <algorithm>
+#include <boost/algorithm/string/predicate.hpp>
 
 namespace ns3
 {
@@ -17,6 +18,19 @@ namespace iotledger
 
 namespace
 {
+
+/// @return whether Fabric's packager accepts @p fields (processIndexMap).
+bool
+IsPackaged(const CouchJson& fields)
+{
+    const auto isDirection = [](const CouchJson& value) {
+        const auto text = value.is_string() ? value.get<std::string>() : "";
+        return boost::iequals(text, "asc") || boost::iequals(text, "desc");
+    };
+    return fields.is_array() && std::all_of(fields.begin(), fields.end(), [&](const auto& field) {
+               return !field.is_object() || std::all_of(field.begin(), field.end(), isDirection);
+           });
+}
 
 void
 ReadIndexMap(const CouchJson& map, CouchIndex& index)
@@ -42,8 +56,13 @@ ReadIndexMap(const CouchJson& map, CouchIndex& index)
         {
             const std::string message = error.what();
             const std::string mark = "Reason:";
-            throw std::invalid_argument("a value of " + entry.key() + " that CouchDB accepts (" +
-                                        message.substr(message.find(mark) + mark.size()) + ")");
+            const auto expected = "a value of " + entry.key() + " that CouchDB accepts (" +
+                                  message.substr(message.find(mark) + mark.size()) + ")";
+            if (entry.key() == "fields" && !IsPackaged(*entry))
+            {
+                throw std::invalid_argument(expected);
+            }
+            throw CouchIndex::Refusal(expected);
         }
     }
 }

@@ -7,6 +7,7 @@
 #ifndef COUCH_INDEX_H
 #define COUCH_INDEX_H
 
+#include <stdexcept>
 #include <string>
 #include <vector>
 
@@ -23,8 +24,14 @@ namespace iotledger
  */
 struct CouchIndex
 {
+    /// Of a definition that Fabric packages, but CouchDB refuses. A peer only logs the refusal.
+    struct Refusal : std::invalid_argument
+    {
+        using std::invalid_argument::invalid_argument;
+    };
+
     /// @param json such as `{"index": {"fields": ["owner"]}, "ddoc": "d", "name": "n"}`
-    /// @throws std::invalid_argument with what was expected
+    /// @throws std::invalid_argument or Refusal, with what was expected
     static CouchIndex Parse(const std::string& json);
 
     std::vector<std::string> fields;

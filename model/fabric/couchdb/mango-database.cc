@@ -12,6 +12,7 @@
 #include <boost/algorithm/hex.hpp>
 #include <iterator>
 #include <tuple>
+#include <utility>
 
 namespace ns3
 {
@@ -222,12 +223,15 @@ MangoDatabase::Scan(Iterator row,
                     Answer& answer)
 {
     const Row* last = nullptr;
+    // CouchDB starts at the bookmark's row and skips one match, even if that row is gone.
+    // Source: Apache CouchDB 3.3.1, src/mango/src/mango_json_bookmark.erl, update_args.
+    bool skipsMark = answer.bookmark != NO_BOOKMARK;
     for (uint64_t skipped = 0; row != end; ++row)
     {
         const auto& document = *row->document;
         answer.examined++;
         answer.examinedBytes += document.bytes;
-        if (!query.selector.Matches(document.fields))
+        if (!query.selector.Matches(document.fields) || std::exchange(skipsMark, false))
         {
             continue;
         }
@@ -287,7 +291,7 @@ MangoDatabase::Find(const MangoQuery& query, const std::string& bookmark, uint64
     const auto marked = answer.bookmark == NO_BOOKMARK ? CouchJson() : DecodeBookmark(bookmark);
     if (!marked.empty())
     {
-        Row place{{}, nullptr, descends ? -1 : 1};
+        Row place{{}, nullptr, descends ? 1 : -1};
         for (const auto& value : marked)
         {
             place.key.push_back(&value);

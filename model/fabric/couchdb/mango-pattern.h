@@ -18,11 +18,11 @@ namespace iotledger
 /**
  * @brief Compiles the argument of `$regex`. Internal.
  *
- * The syntax is that of Boost.Xpressive: Perl's, without possessive quantifiers and Unicode
- * classes. A search that takes more than 10 million steps or 1 MB of stack finds nothing.
+ * As in CouchDB, the pattern is PCRE's and matches bytes, not characters. A search that takes more
+ * than 10 million steps or 100 MiB of memory finds nothing.
  *
- * @return what tells whether a text has a match; null if @p pattern is malformed, is longer than
- * 8,192 B or has more than 250 opening parentheses
+ * Source: Apache CouchDB 3.3.1, src/mango/src/mango_selector.erl (re:run without options).
+ * @return what tells whether a text has a match; null if PCRE2 refuses @p pattern
  */
 std::function<bool(const std::string&)> CompileMangoPattern(const std::string& pattern);
 

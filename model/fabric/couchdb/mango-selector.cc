@@ -52,7 +52,12 @@ MangoSelector::MangoSelector(const CouchJson& selector)
     }
     if (!selector.empty())
     {
-        *this = Parse(selector, "", false);
+        *this = Parse(selector, {"", false, false});
+        if (m_operator <= Operator::OR && m_operands.empty())
+        {
+            m_operator = Operator::AND;
+            m_isNegated = true;
+        }
     }
     if (!HasField())
     {
@@ -61,40 +66,45 @@ MangoSelector::MangoSelector(const CouchJson& selector)
 }
 
 MangoSelector
-MangoSelector::Parse(const CouchJson& selector, const std::string& field, bool isNegated)
+MangoSelector::Parse(const CouchJson& selector, const Place& place)
 {
     if (!selector.is_object() || selector.empty())
     {
-        return ParseEntry("$eq", selector, field, isNegated);
+        return ParseEntry("$eq", selector, place);
     }
     MangoSelector all;
-    all.m_operator = isNegated ? Operator::OR : Operator::AND;
+    all.m_operator = place.isNegated ? Operator::OR : Operator::AND;
     for (auto entry = selector.begin(); entry != selector.end(); ++entry)
     {
-        all.m_operands.push_back(ParseEntry(entry.key(), *entry, field, isNegated));
+        all.m_operands.push_back(ParseEntry(entry.key(), *entry, place));
     }
     return all.m_operands.size() == 1 ? all.m_operands.front() : all;
 }
 
 MangoSelector
-MangoSelector::ParseEntry(const std::string& name,
-                          const CouchJson& argument,
-                          const std::string& field,
-                          bool isNegated)
+MangoSelector::ParseEntry(const std::string& name, const CouchJson& argument, Place place)
 {
+    auto& [field, isNegated, isInElement] = place;
     if (name.empty() || name.front() != '$')
     {
-        return Parse(argument, field.empty() ? name : field + "." + name, isNegated);
+        field = field.empty() ? name : field + "." + name;
+        return Parse(argument, place);
     }
+    MangoSelector selector;
     if (name == "$not")
     {
         if (!argument.is_object())
         {
             RefuseArgument(name, argument);
         }
-        return Parse(argument, field, !isNegated);
+        if (!isInElement)
+        {
+            return Parse(argument, {field, !isNegated, false});
+        }
+        selector.m_isNegated = !isNegated;
+        selector.m_operands.push_back(Parse(argument, {field, false, true}));
+        return selector;
     }
-    MangoSelector selector;
     if (name == "$and" || name == "$or" || name == "$nor")
     {
         if (!argument.is_array())
@@ -105,7 +115,7 @@ MangoSelector::ParseEntry(const std::string& name,
         selector.m_operator = (name == "$and") != negates ? Operator::AND : Operator::OR;
         for (const auto& operand : argument)
         {
-            selector.m_operands.push_back(Parse(operand, field, negates));
+            selector.m_operands.push_back(Parse(operand, {field, negates, isInElement}));
         }
         return selector;
     }
@@ -115,7 +125,7 @@ MangoSelector::ParseEntry(const std::string& name,
                                                               {"$gt", "$lte"}};
     if (const auto opposite = opposites.find(name); isNegated && opposite != opposites.end())
     {
-        return ParseEntry(opposite->second, argument, field, false);
+        return ParseEntry(opposite->second, argument, {field, false, isInElement});
     }
     selector = ParseCondition(name, argument);
     selector.m_field = field;
@@ -192,7 +202,7 @@ MangoSelector::ParseCondition(const std::string& name, const CouchJson& argument
     }
     else if (selector.m_operator >= Operator::ELEMENT)
     {
-        selector.m_operands.push_back(Parse(argument, "", false));
+        selector.m_operands.push_back(Parse(argument, {"", false, true}));
     }
     return selector;
 }
@@ -209,7 +219,7 @@ MangoSelector::Matches(const CouchJson& document) const
     const auto matches = [&](const MangoSelector& operand) { return operand.Matches(document); };
     if (m_operator == Operator::AND)
     {
-        return std::all_of(m_operands.begin(), m_operands.end(), matches);
+        return std::all_of(m_operands.begin(), m_operands.end(), matches) != m_isNegated;
     }
     if (m_operator == Operator::OR) // CouchDB ignores an empty one
     {

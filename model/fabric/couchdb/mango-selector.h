@@ -27,9 +27,12 @@ namespace iotledger
  * @brief The selector of a CouchDB query, such as `{"size": {"$gt": 5}}`. Internal.
  *
  * As in CouchDB, negations are moved down to the conditions on fields. So a document that lacks a
- * field matches no condition on it but `"$exists": false`, not even under `$not`.
+ * field matches no condition on it but `"$exists": false`, not even under `$not`. That does not
+ * apply within `$elemMatch`, `$allMatch` and `$keyMapMatch`. An empty `$and` or `$or` is ignored,
+ * unless it is the whole selector, which then matches nothing.
  *
- * Source: Apache CouchDB, src/mango/src/mango_selector.erl and mango_idx_view.erl.
+ * Source: Apache CouchDB, src/mango/src/mango_selector.erl, mango_idx_view.erl and
+ * mango_cursor.erl (maybe_noop_range).
  * Left out: `$text`, which needs a search server. An error quotes a wrong argument in JSON, and
  * CouchDB in Erlang. mango-pattern.h has the limits of `$regex`.
  */
@@ -81,11 +84,18 @@ class MangoSelector
         KEY,
     };
 
-    static MangoSelector Parse(const CouchJson& selector, const std::string& field, bool isNegated);
+    /// What surrounds a part of a selector.
+    struct Place
+    {
+        std::string field;
+        bool isNegated;
+        bool isInElement;
+    };
+
+    static MangoSelector Parse(const CouchJson& selector, const Place& place);
     static MangoSelector ParseEntry(const std::string& name,
                                     const CouchJson& argument,
-                                    const std::string& field,
-                                    bool isNegated);
+                                    Place place);
     static MangoSelector ParseCondition(const std::string& name, const CouchJson& argument);
 
     bool Holds(const CouchJson& value) const; //!< of the field, without the negation
@@ -93,7 +103,7 @@ class MangoSelector
     void AddRanges(std::map<std::string, Range>& ranges) const;
 
     Operator m_operator{Operator::AND};
-    bool m_isNegated{false}; //!< never with AND, OR, EXISTS, or a comparison other than EQ
+    bool m_isNegated{false}; //!< never with OR, EXISTS, or a comparison other than EQ
     std::string m_field;     //!< empty: the value itself
     CouchPath m_path;
     CouchJson m_argument;

@@ -127,6 +127,27 @@ HasBrokenTransformer(const fs::path& modules)
     return false;
 }
 
+/// Fills @p target with a link to each package in @p modules. A build script that runs `npm ci`
+/// then removes the links, whereas a link to the whole folder would let it remove the packages.
+void
+LinkModules(const fs::path& modules, const fs::path& target)
+{
+    fs::create_directory(target);
+    std::error_code ignored; // npm makes no folder if it has nothing to install
+    for (const auto& entry : fs::directory_iterator(modules, ignored))
+    {
+        const auto name = entry.path().filename().string();
+        if (name.front() == '@' || name == ".bin")
+        {
+            LinkModules(entry.path(), target / name);
+        }
+        else if (name.front() != '.') // tools write to .cache and .package-lock.json
+        {
+            fs::create_symlink(entry.path(), target / name);
+        }
+    }
+}
+
 } // namespace
 
 /// What a package.json says.
@@ -276,7 +297,7 @@ ChaincodeBuilder::BuildNode() const
         m_folder.CopyTo(entry);
         if (!modules.empty())
         {
-            fs::create_directory_symlink(modules, entry / "node_modules");
+            LinkModules(modules, entry / "node_modules");
         }
         else if (installs)
         {
@@ -326,11 +347,18 @@ ChaincodeBuilder::BuildNode() const
     {
         // The same contract can dial its peer, whatever port and keys the script gives a service.
         const bool hasServer = script.empty() && m_folder.Has("server.js");
+        if (script.empty() && !hasServer)
+        {
+            m_warned("a real peer cannot start it, because its package.json has no start script; "
+                     "add \"start\": \"fabric-chaincode-node start\" to its scripts");
+        }
         script = hasServer ? "node server.js" : "fabric-chaincode-node start";
     }
     return {{"/bin/sh", "-c", script + " \"$@\"", "sh"},
             folder,
-            {{"PATH", (folder / "node_modules/.bin").string() + ":" + GetVariable("PATH")}}};
+            {{"PATH", (folder / "node_modules/.bin").string() + ":" + GetVariable("PATH")},
+             {"npm_package_name", FindJsonText(package.json, "/name")},
+             {"npm_package_version", FindJsonText(package.json, "/version")}}};
 }
 
 /// @return a node_modules that Node.js would find and that has all that is needed; empty if none

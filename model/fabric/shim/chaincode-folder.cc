@@ -52,9 +52,15 @@ ChaincodeFolder::ChaincodeFolder(fs::path path)
 {
     if (!Has("package.json") && !Has("go.mod"))
     {
-        throw std::invalid_argument(Has("build.gradle") || Has("build.gradle.kts") || Has("pom.xml")
-                                        ? "build a Java chaincode yourself, and name its .jar file"
-                                        : "the folder has neither package.json nor go.mod");
+        std::error_code ignored;
+        const bool hasGo = std::any_of(fs::directory_iterator(m_path, ignored), {}, [](auto& own) {
+            return own.path().extension() == ".go";
+        });
+        throw std::invalid_argument(
+            Has("build.gradle") || Has("build.gradle.kts") || Has("pom.xml")
+                ? "build a Java chaincode yourself, and name its .jar file"
+            : hasGo ? "the folder has no go.mod; run `go build` in it, and name the executable"
+                    : "the folder has neither package.json nor go.mod");
     }
     if (!IsGo() && !nlohmann::json::parse(Read("package.json"), nullptr, false).is_object())
     {
