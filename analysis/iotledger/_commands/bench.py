@@ -20,12 +20,12 @@ def add_parser(commands: Commands) -> None:
     bench.add_argument("what", nargs="?", default="all",
                        choices=("answer", "verification", "ledger", "scale", "python", "chaincode", "bft",
                                 "peers", "all"),
-                       help="answer: the overhead of the command run; verification: a key verification round, "
-                       "compared with plain ns-3; ledger: the cost per transaction; scale: large simulations; "
-                       "python: devices in Python, compared with C++; chaincode: a call of a real chaincode; "
-                       "bft: BFT ordering, compared with Raft; "
-                       "peers: a comparison with SimGrid, which it installs; "
-                       "all (the default): everything except peers")
+                       help="which benchmark to run. answer: the overhead that 'iot-ledger run' adds to a simulation; "
+                       "verification: a key verification round, compared with plain ns-3; ledger: the simulator's cost "
+                       "per Fabric transaction; scale: large simulations; python: device programs in Python, compared "
+                       "with C++; chaincode: a call of a real chaincode; bft: BFT ordering, compared with Raft; peers: "
+                       "a comparison with the simulator SimGrid, which this benchmark installs; all (the default): "
+                       "every benchmark except peers")
     bench.add_argument("--repetitions", metavar="N", type=to_count, default=3,
                        help="number of runs per measurement (default: 3)")
     bench.add_argument("--out", metavar="DIR", type=to_path, default=Path("results/bench"),

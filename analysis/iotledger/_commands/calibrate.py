@@ -18,12 +18,14 @@ from .errors import DONE, FAILED, BadInput, one_line
 
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
-    calibrate = commands.add_parser("calibrate", help="measure this machine's OpenSSL or a broker, and write a profile")
+    calibrate = commands.add_parser("calibrate",
+                                    help="measure the CPU times of OpenSSL or of an MQTT broker on this machine, and "
+                                         "write them to a profile for scenarios")
     calibrate.add_argument("-o", "--output", metavar="FILE", type=to_path,
-                           help="profile to write (default: profile-<host>.yaml, "
-                           "or <broker>-<host>.yaml with --broker)")
+                           help="profile file to write (default: profile-<host>.yaml, or <broker>-<host>.yaml with "
+                           "--broker)")
     calibrate.add_argument("--broker", choices=("mosquitto",),
-                           help="measure a broker's processing costs instead of OpenSSL")
+                           help="measure this MQTT broker's processing costs instead of OpenSSL's")
     calibrate.add_argument("--openssl", metavar="DIR", type=to_path,
                            help="also measure ML-KEM and ML-DSA, with OpenSSL 3.5 or later installed in DIR")
     calibrate.add_argument("--extend", metavar="FILE", type=to_path,

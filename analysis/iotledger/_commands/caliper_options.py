@@ -33,18 +33,20 @@ def add(command: argparse.ArgumentParser, has_benchconfig: bool = False) -> None
     group = command.add_argument_group(
         "Caliper", "A Caliper benchmark file can take the place of the scenario (doc/caliper.rst).")
     group.add_argument("--chaincode", metavar="[ID=]PATH", action="append", default=[],
-                       help="folder, executable or address of the chaincode; for each further chaincode, repeat the "
-                            "option as ID=PATH")
+                       help="folder, executable or address of the chaincode; to deploy more than one chaincode, repeat "
+                            "the option as ID=PATH, where ID is the chaincode's name")
     group.add_argument("--caliper-workspace", metavar="DIR", type=to_path,
                        help="base folder for the paths of workload modules, the network file and the benchmark file "
-                            "(default: the current folder if it contains the modules; otherwise the benchmark file's "
-                            "closest parent folder that does)")
+                            "(default: the current folder if it contains the workload modules; otherwise the nearest "
+                            "folder above the benchmark file that contains them)")
     group.add_argument("--caliper-networkconfig", metavar="FILE", type=to_path,
-                       help="network file with the channels, contracts and identities (default: the file named in the "
-                            "workspace's caliper.yaml, or the only Fabric network file in networks/)")
+                       help="Caliper network configuration file with the channels, contracts and identities (default: "
+                            "the file named in the workspace's caliper.yaml, or the only Fabric network file in "
+                            "networks/)")
     if has_benchconfig:
         group.add_argument("--caliper-benchconfig", metavar="FILE", type=to_path,
-                           help="benchmark file; a scenario, if given, describes the network")
+                           help="Caliper benchmark file to run; if you also give a scenario, the scenario describes "
+                                "the simulated network")
         for flag in IMPLIED:
             group.add_argument(flag, action="store_true", help=argparse.SUPPRESS)
     command.set_defaults(program=command.prog)

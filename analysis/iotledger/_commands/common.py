@@ -64,13 +64,14 @@ def _not_built(error: ImportError) -> SystemExit:
 def add_all(command: argparse.ArgumentParser) -> None:
     """Adds --all."""
     command.add_argument("--all", action="store_true", dest="prints_all",
-                         help="print all tables of the summary after the answer")
+                         help="print all summary tables, in addition to the short answer to the scenario's question")
 
 
 def add_json(command: argparse.ArgumentParser) -> None:
     """Adds --json."""
     command.add_argument("--json", action="store_true",
-                         help="print the answer as JSON, and everything else on standard error (doc/ci.rst)")
+                         help="print the main results as JSON on standard output, and everything else on standard "
+                              "error (see doc/ci.rst)")
 
 
 class Printer:

@@ -18,12 +18,14 @@ def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     compare = commands.add_parser("compare", help="compare two results: ratios, confidence intervals and a plot")
     compare.add_argument("a", metavar="A", type=to_path, help="folder of the baseline result")
-    compare.add_argument("b", metavar="B", type=to_path, help="folder of the other result; ratios are B / A")
+    compare.add_argument("b", metavar="B", type=to_path,
+                         help="folder of the result to compare with the baseline; ratios are B / A")
     compare.add_argument("--quantity", metavar="NAME", action="append", default=[],
-                         help="show this quantity of summary.csv, or all quantities with this suffix, such as cpu "
-                         "(default: latencies, a ledger's throughput and failures)")
+                         help="show this quantity of summary.csv, or all quantities whose names end in NAME, such as "
+                         "cpu (default: the latencies, and a ledger's throughput and failures)")
     compare.add_argument("--statistic", metavar="NAME", action="append", default=[],
-                         help="show mean, p50, p95, p99 or max (default: mean, and for latencies also p95)")
+                         help="statistic to show: mean, p50, p95, p99 or max (default: mean, and for latencies also "
+                              "p95)")
     compare.add_argument("--out", metavar="DIR", type=to_path,
                          help="folder for comparison.csv, .png and .html (default: results/A-vs-B)")
     add_json(compare)

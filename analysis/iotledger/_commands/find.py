@@ -20,26 +20,35 @@ from .errors import DONE, FAILED, BadInput, refuse, tell_failures, unwritable, w
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     find = commands.add_parser(
-        "find", help="search for the maximum value of a key that meets a condition, and name the bottleneck",
-        epilog="Exit code: 0 some value meets the condition; 1 none does, or a run failed; 2 bad usage or bad input.")
+        "find", help="search for the maximum value of a scenario key at which the results still meet a condition, and "
+                     "name the bottleneck",
+        epilog="Exit code: 0 at least one value meets the condition; 1 no value meets it, or a run failed; 2 bad usage "
+               "or bad input.")
     add_scenario(find)
     find.add_argument("key", metavar="KEY",
-                      help="a key such as traffic.publishers.count, or an unambiguous part of one, such as create.tps")
+                      help="the scenario key to vary, such as traffic.publishers.count, or an unambiguous abbreviation "
+                           "of a key, such as create.tps")
     find.add_argument("--while", metavar="CONDITION", dest="condition", required=True,
-                      help="such as 'p95 latency < 1s and loss < 1%% and broker cpu < 70%%'; clauses can also use "
-                      "success, throughput, link, disk, memory, and any quantity of summary.csv")
-    find.add_argument("--from", metavar="VALUE", dest="start", help="the first value to try (default: the scenario's)")
+                      help="the condition that the results must meet, such as 'p95 latency < 1s and loss < 1%% and "
+                      "broker cpu < 70%%'; a condition can also use the quantities success, throughput, link, disk, "
+                      "memory, and any quantity of summary.csv")
+    find.add_argument("--from", metavar="VALUE", dest="start",
+                      help="the first value to try (default: the key's value in the scenario)")
     find.add_argument("--least", action="store_const", const=True,
-                      help="search for the minimum (the default for capacities, such as link rates and cores)")
-    find.add_argument("--greatest", action="store_const", const=False, dest="least", help="search for the maximum")
+                      help="search for the minimum value that meets the condition (the default for keys that set a "
+                           "capacity, such as link rates and cores)")
+    find.add_argument("--greatest", action="store_const", const=False, dest="least",
+                      help="search for the maximum value that meets the condition")
     find.add_argument("--tries", metavar="N", type=to_count, default=10,
-                      help="maximum number of values to try; N doubles if a value passes its shortened trial "
-                           "but fails in the unmodified scenario (default: 10)")
+                      help="maximum number of values to try (default: 10); if a value passes in a shortened run but "
+                           "fails in the full scenario, the search tries up to N more values with full runs")
     find.add_argument("--as-written", action="store_true",
-                      help="run every trial with the unmodified scenario, changing only the key; by default, trials "
-                           "are shortened, and run at message level where that is accurate")
+                      help="try each value with the full scenario, changing only the searched key; by default, trial "
+                           "runs are shortened, and simulate the network at message level rather than packet level "
+                           "where that is accurate")
     find.add_argument("--out", metavar="DIR", type=to_path,
-                      help="folder for limit.csv and the trials (default: results/<scenario name>-limit)")
+                      help="folder for limit.csv and the results of the trial runs (default: results/<scenario "
+                           "name>-limit)")
     add_json(find)
     caliper_options.add(find)
     find.set_defaults(command=with_json(execute), pcap=[])

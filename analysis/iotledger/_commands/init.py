@@ -15,9 +15,12 @@ from .errors import DONE, FAULTS, BadInput, one_line
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     command = commands.add_parser("init", help="write a short commented scenario to start from")
-    command.add_argument("name", metavar="NAME", type=to_path, help="writes NAME.yaml; no file is overwritten")
+    command.add_argument("name", metavar="NAME", type=to_path,
+                         help="name of the new scenario, which is written to NAME.yaml; an existing file is never "
+                              "overwritten")
     command.add_argument("--from", metavar="SCENARIO", type=to_scenario, dest="source",
-                         help="start from a copy of this file or shipped scenario (see the command list)")
+                         help="start from a copy of this file or shipped scenario ('iot-ledger list' shows the shipped "
+                              "scenarios)")
     command.set_defaults(command=execute)
 
 

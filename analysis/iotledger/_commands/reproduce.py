@@ -21,14 +21,16 @@ def add_parser(commands: Commands) -> None:
     reproduce = commands.add_parser("reproduce", help="compare the simulator with published and measured results")
     reproduce.add_argument("what", nargs="?", default="all",
                            choices=("mqtt", "fabric", "validation", "tcp", "storm", "fidelity", "all"),
-                           help="mqtt: the tables of the key verification paper; fabric: the figures of the IoT "
-                           "service platform paper; validation: measurements of a real Fabric network; tcp: Linux "
-                           "TCP over lossy links; storm: the reconnect storm of a real mosquitto, and its "
-                           "remedies; fidelity: a small version of every scenario, at packet level and at "
-                           "message level; all (the default): all of these")
+                           help="what to compare the simulator with. mqtt: the key verification latencies published by "
+                           "Hsu and Lu (WACV workshops 2024); fabric: the figures of the paper 'Secure Decentralized "
+                           "IoT Service Platform using Consortium Blockchain'; validation: measurements of a real "
+                           "Fabric network; tcp: Linux TCP over lossy links; storm: measurements of many clients "
+                           "reconnecting at once to a real mosquitto broker, with and without countermeasures; "
+                           "fidelity: a small version of every scenario, simulated at packet level and at message "
+                           "level; all (the default): all of these")
     reproduce.add_argument("--runs", metavar="DIR", type=to_path,
-                           help="for validation: a folder of measured runs, with a summary.csv (default: the "
-                           "bundled measurements)")
+                           help="for 'reproduce validation': a folder of measurements of a real Fabric network, with a "
+                           "summary.csv (default: the bundled measurements)")
     reproduce.add_argument("--jobs", metavar="N", type=to_count,
                            help="number of parallel runs (default: one per core)")
     reproduce.add_argument("--out", metavar="DIR", type=to_path, default=Path("results/reproduce"),

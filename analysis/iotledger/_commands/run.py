@@ -25,38 +25,39 @@ PRINTED_LINES = 10  # that are shown of what the user's code has printed
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     run = commands.add_parser(
-        "run", help="run a scenario, or every point of its sweep",
-        epilog="Exit code: 0 success; 1 a point does not meet the requirement, a run failed, or no operation "
-        "succeeded in any run; 2 bad usage or bad input.")
+        "run", help="run a scenario; with a parameter sweep, run every combination of values",
+        epilog="Exit code: 0 success; 1 the condition of --require or of the key require is not met, a run failed, or "
+        "no operation succeeded in any run; 2 bad usage or bad input.")
     add_scenario(run, is_optional=True)
     run.add_argument("--require", metavar="CONDITION", action="append", default=[],
-                     help="condition that every run must meet, such as 'p95 latency < 1s and loss < 0.1%%'; "
-                     "overrides the key require (doc/ci.rst)")
+                     help="condition that every run must meet, such as 'p95 latency < 1s and loss < 0.1%%'; overrides "
+                     "the scenario's key require (see doc/ci.rst)")
     add_all(run)
     add_json(run)
     run.add_argument("--cores", metavar="N", type=to_count, default=0,
-                     help="CPU cores per run, to simulate the run's sites or bridged brokers in parallel; the results "
-                     "are the same for any N")
+                     help="number of this machine's CPU cores that each run uses, to simulate its sites or bridged "
+                     "brokers in parallel; the results are the same for any N")
     run.add_argument("--executor", metavar="WHERE", type=_executor,
-                     help="execute the runs on other machines, which must see the results folder under the same path: "
-                     "dask://HOST:PORT, or mpi if mpiexec started this command")
+                     help="execute the runs on other machines, which must see the results folder under the same path; "
+                     "WHERE is dask://HOST:PORT for a Dask cluster, or mpi if mpiexec started this command")
     run.add_argument("--out", metavar="DIR", type=to_path,
                      help="results folder (default: results/<scenario name>)")
     run.add_argument("--replace", action="store_true",
-                     help="delete another scenario's results from the folder instead of reporting an error; "
-                          "results of the same scenario are kept, and only the missing runs are executed")
+                     help="if the results folder contains results of another scenario, delete them instead of "
+                          "reporting an error; results of the same scenario are kept, and only the missing runs are "
+                          "executed")
     run.add_argument("--keep", action="store_true",
-                     help="keep finished runs from another simulator build; by default they are repeated, "
-                     "with a warning")
+                     help="reuse finished runs in the results folder even if another build of the simulator produced "
+                     "them; by default such runs are repeated, with a warning")
     add_pcap(run)
     run.add_argument("--netanim", action="store_true",
                      help="write each run's packets to netanim.xml, for the NetAnim viewer")
     run.add_argument("--messages", action="store_true",
-                     help="write every message between a device and the broker to messages.csv, "
-                     "and draw the first exchange in the report")
+                     help="write every key verification message between a device and the broker to messages.csv, and "
+                     "draw a sequence chart of the first verification in the report")
     run.add_argument("--export-blocks", metavar="DIR", type=to_path,
-                     help="export the ledger's blocks from the first run of each point as block_N.pb "
-                     "into DIR, for Fabric's own tools")
+                     help="write the ledger's blocks to DIR as block_N.pb, which Fabric's own tools can read; the "
+                     "blocks are from the first run of each sweep point")
     caliper_options.add(run, has_benchconfig=True)
     run.set_defaults(command=with_json(execute))
 

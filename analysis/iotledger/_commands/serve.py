@@ -21,9 +21,9 @@ def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     serve = commands.add_parser(
         "serve", help="run a scenario in real time, with ports for real MQTT clients and Fabric SDKs",
-        epilog="Without --mqtt and --fabric, the standard ports of the scenario's services are opened. Ctrl-C ends the "
-        "run and writes its results. Exit code: 0 success; 1 the run failed, or does not meet the scenario's "
-        "requirement; 2 bad usage or bad input.")
+        epilog="If you give neither --mqtt nor --fabric, the command opens the standard ports of the services that the "
+        "scenario contains. Ctrl-C ends the run and writes its results. Exit code: 0 success; 1 the run failed, or "
+        "does not meet the scenario's requirement; 2 bad usage or bad input.")
     add_scenario(serve, has_jobs=False)
     for protocol, server, each in (("mqtt", "broker", "entry of serve.mqtt"),
                                    ("fabric", "peers", "entry of serve.fabric"), ("orderer", "orderers", "orderer"),
@@ -41,10 +41,13 @@ def add_parser(commands: Commands) -> None:
                        help="simulated seconds per real second (default: 1)")
     serve.add_argument("--duration", metavar="TIME",
                        help="end after this simulated time, such as 60s (sets serve.duration)")
-    serve.add_argument("--allow-remote", action="store_true", help="allow non-loopback addresses")
+    serve.add_argument("--allow-remote", action="store_true",
+                       help="allow network addresses other than loopback (localhost)")
     serve.add_argument("--out", metavar="DIR", type=to_path,
                        help="results folder (default: results/<scenario name>-served, or -served-2 …)")
-    serve.add_argument("--replace", action="store_true", help="delete existing results, including their recording")
+    serve.add_argument("--replace", action="store_true",
+                       help="delete existing results in the results folder, including the recorded input of real "
+                            "programs")
     add_pcap(serve)
     add_all(serve)
     serve.set_defaults(command=execute)

@@ -21,12 +21,16 @@ def add_parser(commands: Commands) -> None:
     which.add_argument("--slowest", action="store_true",
                        help="trace the slowest successful transaction, message or operation (the default)")
     which.add_argument("--id", metavar="TABLE:NUMBER",
-                       help="trace this row of a result table, counted from 0, such as transactions:17")
-    trace.add_argument("--table", metavar="NAME", help="trace the slowest row of this table, such as telemetry")
-    trace.add_argument("--point", metavar="N", type=to_count, help="trace the slowest row of this point of a sweep")
-    trace.add_argument("--run", metavar="N", type=to_count, help="trace the slowest row of this repetition")
+                       help="trace the transaction, message or operation in this row of a result table, such as "
+                            "transactions:17; rows are counted from 0")
+    trace.add_argument("--table", metavar="NAME",
+                       help="trace the row with the highest latency in this result table, such as telemetry")
+    trace.add_argument("--point", metavar="N", type=to_count,
+                       help="trace the slowest transaction, message or operation of sweep point number N")
+    trace.add_argument("--run", metavar="N", type=to_count,
+                       help="trace the slowest transaction, message or operation of repetition number N")
     trace.add_argument("--out", metavar="DIR", type=to_path,
-                       help="folder for the page, the SVG and the JSON (default: RESULTS/traces)")
+                       help="folder for the trace's HTML, SVG and JSON files (default: RESULTS/traces)")
     trace.set_defaults(command=execute)
 
 

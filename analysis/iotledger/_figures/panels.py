@@ -76,7 +76,7 @@ def bars(heading: str, series: Sequence[Series], unit: str, is_share: bool = Fal
                   "ticktext": [label(text, min(max(16 // len(shown), 1), 3)) + " " for text in shown],
                   "tickfont": {"size": 12 if len(shown) <= 12 else 10}, "range": [len(shown) - 0.5, -0.5],
                   "title": title(across)}}}
-    note = f"The first {len(shown)} of {len(labels)}; the table has all." * (len(shown) < len(labels))
+    note = f"The first {len(shown)} of {len(labels)} are shown; the table lists all." * (len(shown) < len(labels))
     return panel(heading, figure, _legend(series), note)
 
 

@@ -138,16 +138,18 @@ def _make(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) ->
         figures.sort(key=lambda own: own is not main)
     requirement = conditions.requirement_of(scenario)
     checks = gate.judge(runs, requirement) if requirement else {}
-    warnings = [*[f"Only {tables.unfinished}. The figures cover only these runs."] * bool(tables.unfinished),
+    warnings = [*[f"Only {tables.unfinished}. The results cover only the finished runs."] * bool(tables.unfinished),
                 *(f"answer: this result has no '{text}'" for text, own in named.items() if not own),
                 *dict.fromkeys(f"require: {own.error}" for every in checks.values() for own in every if own.error),
                 *_worst_flows(checks),
                 *(line for subject in tables.subjects for line in subject.warnings(tables))]
     asked = {*(own.label for own in figures), *(conditions.parse_term(text).quantity for text in named)}
     if conditions.ATTACKS in asked and reader.unjudged:
-        warnings.append(f"'{conditions.ATTACKS}' does not judge {listed(reader.unjudged)}; see the report's events.")
+        warnings.append(f"'{conditions.ATTACKS}' does not cover {listed(reader.unjudged)}; see the report's events for "
+                        "the outcome.")
     if any(own.quantity == f"{prefix}.throughput" for own in figures for prefix in reader.failing_rounds):
-        warnings.append("As in Caliper, this throughput counts failed transactions. A condition counts only successes.")
+        warnings.append("As in Caliper, this throughput counts failed transactions too. In require and find, "
+                        "throughput counts only successes.")
     if any(own.quantity.startswith("energy.") for own in figures):
         warnings += [line for activity in tables.activities for line in activity.energy_notes(tables)]
     return Answer(

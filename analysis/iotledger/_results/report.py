@@ -89,9 +89,10 @@ def _opening(answer: answers.Answer, tables: Tables, numbers: pd.DataFrame, scen
 def _show_answer(answer: answers.Answer) -> Iterator[Section]:
     """The tables behind the first screen."""
     for heading, note, table in (
-            ("Key figures", "± is the 95 % confidence interval." * any(own.ci95 for own in answer.figures),
+            ("Key figures",
+             "The value after ± gives the 95 % confidence interval." * any(own.ci95 for own in answer.figures),
              answer.table if answer.figures else None),
-            ("Requirement", " ".join([f"{answer.requirement}. Each point is judged by its worst run.",
+            ("Requirement", " ".join([f"{answer.requirement}. A sweep point passes only if all its runs pass.",
                                       *map(sentence, answer_table.notes_on(answer.checks))]), answer.verdicts)):
         if table:
             is_long = len(table.rows) > MOST_OPEN

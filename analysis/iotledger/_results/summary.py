@@ -3,143 +3,170 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """summary.csv: the statistics of every quantity at every point of a sweep.
 
-Rows of key verification are `<operation>.<quantity>`, as `pubcheck.latency`:
+Rows of key verification are named `<operation>.<quantity>`, such as `pubcheck.latency`:
 
-- latency and its parts [s], over the operations that came to an answer (outcome ok or mismatch):
-  an operation that timed out has no latency, it counts against `success`;
-- bytes [B], over all operations;
-- success [1], 1 for an operation with outcome ok, else 0, over all operations;
-- caught [1], of pubcheck: 1 for a send with a wrong copy of the recipient's key that verification
-  stopped, 0 for one that went out, over all such sends (events.csv tells them); without any, none;
-- refused [1], of an attack (replay, sybil …) and nothing else: 1 where it was refused, 0 where it
-  was accepted.
+- latency [s] of the operations that completed (outcome ok or mismatch). An operation that timed out has no latency,
+  and counts as a failure in the row `success`;
+- bytes [B], the network traffic of an operation, over all operations;
+- success [1], the success rate: each operation counts as 1 if its outcome is ok, and otherwise as 0;
+- caught [1], the share of wrong keys that verification (the operation pubcheck) detected. Each attempt to send with a
+  wrong copy of the recipient's key counts as 1 if verification stopped it, and as 0 if the data was sent. events.csv
+  lists these attempts; if there are none, the row is omitted;
+- refused [1], the share of an attack's attempts that were refused: each attempt counts as 1 if it was refused, and as
+  0 if it was accepted. Only attacks (replay, sybil …) have this row.
 
-Rows of telemetry, over its messages, each once for each subscriber:
+Rows of telemetry cover the messages of the scenario's traffic section, each counted once per subscriber:
 
-- telemetry.latency [s] of those that arrived, from publish to receipt;
-- telemetry.delivery [1], 1 for a message that arrived, 0 for one that failed.
+- telemetry.latency [s], the time from publishing a message until the subscriber receives it, over the messages that
+  arrived;
+- telemetry.delivery [1], the delivery rate: each message counts as 1 if it arrived, and as 0 if it failed.
 
-Rows of the message balance (doc/balance.rst), over all MQTT messages, one value for each run:
+Rows of the message balance (doc/balance.rst) cover all MQTT messages, and have one value per run:
 
-- balance.delivered, balance.lost, balance.in-flight and balance.no-subscriber [1], each message once for
-  each subscriber, and the lost ones by cause, as balance.lost.dropped-by-the-broker;
-- balance.<group>.loss [1], the share of the messages of a group of publishers that failed.
+- balance.delivered, balance.lost, balance.in-flight and balance.no-subscriber [1], the number of messages with each
+  outcome, counted once per subscriber. Lost messages also have a row for each cause, such as
+  balance.lost.dropped-by-the-broker;
+- balance.<group>.loss [1], the failure rate of the messages that a group of publishers sent.
 
-Rows of outages, in which a node of telemetry had crashed or its link was down, from events.csv:
+Rows of outages are computed from events.csv. In an outage, a node that carries the messages of the traffic section
+has crashed, or its link is down:
 
-- outage.lost [1], messages lost, each once for each subscriber, one value for each run, and the same for
-  each cause, as outage.lost.broker-down;
-- outage.heard [s], from the end of an outage until all publishers were heard again, if they were;
-- outage.recovered [1], 1 for an outage after which they were, else 0.
+- outage.lost [1], the number of messages lost in a run, counted once per subscriber. Each cause also has a row, such
+  as outage.lost.broker-down;
+- outage.heard [s], the recovery time from the end of an outage until messages from all publishers arrive again. An
+  outage without such a recovery has no value;
+- outage.recovered [1], the share of outages with a recovery: an outage counts as 1 if messages from all publishers
+  arrived again after it, and otherwise as 0.
 
-Rows of reconnects, over the clients that lost a broker by its crash or its link, from events.csv:
+Rows of reconnects are computed from events.csv. They cover the clients that lost their connection because the broker
+crashed or its link went down:
 
-- reconnect.wait [s], from the end of the outage until a client had its CONNACK, if it had in the run;
-- reconnect.success [1], 1 for such a client, else 0;
-- reconnect.clients [1] and reconnect.last [s], one value for each outage; the last one only if all were served;
-- reconnect.dropped [1], segments that full listen backlogs dropped, one value for each run;
-- if the clients have several roles, the first four also for each, as reconnect.publisher.wait.
+- reconnect.wait [s], the time from the end of the outage until a client received its CONNACK, over the clients that
+  reconnected during the run;
+- reconnect.success [1], the share of clients that reconnected: a client counts as 1 if it reconnected during the run,
+  and otherwise as 0;
+- reconnect.clients [1] and reconnect.last [s], the number of clients that had to reconnect, and the time until the
+  last of them had reconnected. Each outage gives one value; the time is omitted unless all clients reconnected;
+- reconnect.dropped [1], the number of TCP segments that were dropped in a run because a listen backlog was full;
+- if the clients have several roles, each role also has the first four rows, such as reconnect.publisher.wait.
 
-Rows of TLS handshakes, with `results.handshakes: true`. They are of the devices, without the subscribers of
-telemetry, bridges and attackers. Each role has them too, as handshake.subscriber.first:
+Rows of TLS handshakes need `results.handshakes: true`. They cover the devices, but not the subscribers of the traffic
+section, bridges or attackers. Each role also has its own rows, such as handshake.subscriber.first:
 
-- handshake.first [s], from when a client began to connect until the broker had accepted it, for the first
-  time, and handshake.again [s], the same of all later times;
-- handshake.bytes [B], the TLS records of both ends, with session tickets;
-- handshake.resumed [1], 1 for a handshake that resumed a session, else 0;
-- handshake.success [1], 1 for a handshake, 0 for a client that tried in vain until the end;
-- handshake.failed [1], attempts to connect that led to no handshake, one value for each run.
+- handshake.first [s] and handshake.again [s], the time from when a client began to connect until the broker accepted
+  it. The former covers each client's first connection, and the latter all later connections;
+- handshake.bytes [B], the size of the TLS records that both ends sent in a handshake, including session tickets;
+- handshake.resumed [1], the share of resumed sessions: a handshake counts as 1 if it resumed a session, and otherwise
+  as 0;
+- handshake.success [1], the success rate: each completed handshake counts as 1, and each client whose attempts were
+  still failing at the end of the run counts as 0;
+- handshake.failed [1], the number of connection attempts in a run that did not lead to a completed handshake.
 
-Rows of devices that users programmed, for each group of them:
+Rows of devices that run your own program exist for each device group:
 
-- <group>.message.latency [s], from publish to receipt, and <group>.message.delivery [1], as of telemetry;
-- <group>.publish.latency [s] of the messages with outcome ok, until the broker's acknowledgement;
-- <group>.publish.success [1], 1 for such a message, else 0, over those that were not unfinished;
-- <group>.<column> for each column of numbers in devices.csv, over its finite values. The endings _s and
-  _bytes give the unit and are left out. Where that name is taken, it is <group>.record.<column>, with the ending.
+- <group>.message.latency [s] and <group>.message.delivery [1], the time from publishing a message to its receipt by
+  the subscriber, and the delivery rate. Both are computed like the rows of telemetry;
+- <group>.publish.latency [s], the time from publishing a message until the broker acknowledges it, over the messages
+  with the outcome ok;
+- <group>.publish.success [1], the success rate of publishing: a message counts as 1 if its outcome is ok, and
+  otherwise as 0. Messages that are unfinished at the end of the run are excluded;
+- <group>.<column>, the statistics of the finite values in each numeric column of devices.csv. The suffixes _s and
+  _bytes give the unit, and are removed from the name. If another row already has that name, the row is named
+  <group>.record.<column>, and keeps the suffix.
 
-Their transactions are the round `devices`, which has no rates.
+The devices' transactions form the round `devices`, which has no rates.
 
-Rows of requests for services of the platform:
+Rows of service requests cover the requests of the scenario's platform section:
 
-- request.latency [s] of those that were done (outcome ok), from the application's wish to the response
-  that it has, and its steps, which add up to it: to-broker, to-gateway, gateway (by way of a gateway
-  only), query, store, ask, ask-order, ask-commit, ask-notice, ask-fetch, retrieve, act, answer,
-  answer-order, answer-commit, answer-notice, answer-fetch and answer-delivery;
-- request.success [1], 1 for a request that was done, else 0.
+- request.latency [s], the time from when an application starts a request until it has the response, over the
+  successful requests (outcome ok). The latency's stages have their own rows, and add up to it: to-broker, to-gateway,
+  gateway (these three only with an MQTT gateway), query, store, ask, ask-order, ask-commit, ask-notice, ask-fetch,
+  retrieve, act, answer, answer-order, answer-commit, answer-notice, answer-fetch and answer-delivery;
+- request.success [1], the success rate: a request counts as 1 if its outcome is ok, and otherwise as 0.
 
-Rows of live streams, over the viewings that had a picture; the first two are of those that the viewer
-ended, and of all:
+Rows of live streams cover the viewings that showed at least one frame, unless the row says otherwise:
 
-- stream.latency [s], from the wish to watch to the first picture;
-- stream.success [1], 1 for a viewing that lasted until the viewer left, else 0;
-- stream.token, stream.connect and stream.buffer [s], which add up to the time to the first picture;
-- stream.behind [s], from the capture of the last picture until it was shown;
-- stream.stalls [1] and stream.stalled [s], how often and how long playing stalled;
-- stream.rate [B/s], video shown in the time from the first picture to the end;
-- stream.viewers [1], how many watched when the viewing had its first picture, itself included.
+- stream.latency [s], the startup latency from the viewer's request to the first frame, over the viewings that lasted
+  until the viewer left;
+- stream.success [1], the success rate of all viewings: a viewing counts as 1 if it lasted until the viewer left, and
+  otherwise as 0;
+- stream.token, stream.connect and stream.buffer [s], the times to get the access token, to connect to the server and
+  to fill the playback buffer. These three stages add up to the time until the first frame;
+- stream.behind [s], the time from the capture of a viewing's last frame until its display;
+- stream.stalls [1] and stream.stalled [s], how often and for how long playback stalled;
+- stream.rate [B/s], the size of the video shown, divided by the time from the first frame to the end of the viewing;
+- stream.viewers [1], the number of concurrent viewers when a viewing showed its first frame, including its own viewer.
 
-Rows of a round of a ledger's workload are `<label>.<quantity>`, as `create.latency`:
+Rows of a round of a ledger's workload are named `<label>.<quantity>`, such as `create.latency`:
 
-- latency [s] of successful transactions (code VALID) and queries (code OK), from the client's call
-  to its outcome, and what it is made of: of transactions `endorse` (call to endorsed), `submit`
-  (endorsed to acknowledged by the orderer), `cut` (until its block was cut), `agree` (until the orderers had agreed
-  on that) and `validate` (until the commit status), with `commit` as the sum of these three; of queries
-  `evaluate`, the whole; where transactions were sent again after conflicts, `retry` (call to last attempt);
-- success [1], 1 for a transaction or query that succeeded, else 0, over all of the round;
-- envelope [B], size of the transactions that were endorsed;
-- throughput, sendrate and askedrate [1/s], one value for each run, as caliper.csv has them.
+- latency [s], the time from the client's call to its outcome, over the successful transactions (code VALID) and
+  queries (code OK). The stages of a transaction's latency are `endorse` (from the call until it is endorsed), `submit`
+  (until the orderer acknowledges it), `cut` (until its block is cut), `agree` (until the orderers agree on the block)
+  and `validate` (until the client has the commit status). The row `commit` is the sum of the last three stages. A
+  query has the single stage `evaluate`. If transactions were sent again after conflicts, the stage `retry` is the time
+  from the call until the last attempt;
+- success [1], the success rate: each transaction or query of the round counts as 1 if it succeeded, and otherwise as 0;
+- envelope [B], the size of each transaction that was endorsed;
+- throughput, sendrate and askedrate [1/s], the round's throughput, actual send rate and target send rate, as in
+  caliper.csv. Each run gives one value.
 
-Rows of blocks, over the blocks with transactions that peers committed in the workload's time (no
-configuration, no deployment of chaincode):
+Rows of blocks cover the blocks with transactions that peers committed during the workload. Blocks that configure a
+channel or deploy a chaincode are excluded:
 
-- block.transactions [1] and block.bytes [B], the whole encoded block;
-- block.interval [s], from the cut of one block to the cut of the channel's next;
-- block.consensus [s], from its cut by the leader until the first orderer knew that it was agreed on;
-- block.commit [s], from then until the last of the peers had committed it.
+- block.transactions [1] and block.bytes [B], the number of transactions in a block, and the size of the whole encoded
+  block;
+- block.interval [s], the time from cutting one block to cutting the next block of the same channel;
+- block.consensus [s], the time from when the leader cut a block until any orderer knew that it had reached consensus;
+- block.commit [s], the time from consensus on a block until the last peer had committed the block.
 
-Rows of what followed when a leading orderer crashed, from events.csv, one value for each crash and
-channel it led:
+Rows of failover describe what followed the crash of a leading orderer. They are computed from events.csv, with one
+value for each crash and for each channel that the orderer led:
 
-- failover.election [s], from the crash to the election of another leader;
-- failover.resume [s], from the crash to the first commit of another leader's block;
-- failover.lost [1], transactions lost that had been acknowledged, in all of the run.
+- failover.election [s], the time from the crash until another leader was elected;
+- failover.resume [s], the time from the crash until a block of another leader was first committed;
+- failover.lost [1], the number of transactions in the whole run that an orderer acknowledged but then lost.
 
-Rows of the ordering service, from unconfirmed.csv, one value for each run. Results with faults have them:
+Rows of the ordering service are computed from unconfirmed.csv, and have one value per run. They exist if the scenario
+has faults:
 
-- ordering.pause [s], the longest time for which endorsed transactions waited and no block was agreed on;
-- ordering.halted [1], 1 if the last pause never ended, else 0. It then counts until the last client gave up;
-- ordering.lost [1], transactions whose Submit was acknowledged, and that no peer has at the end of the run;
-- ordering.misreported [1], transactions whose Submit failed, but that a peer has committed;
-- ordering.forked [1], 1 if orderers or peers have different blocks with the same number, else 0.
+- ordering.pause [s], the longest time for which endorsed transactions waited and the orderers agreed on no block;
+- ordering.halted [1], 1 if the last pause in ordering never ended, and otherwise 0. Such a pause is measured until the
+  last client stopped waiting;
+- ordering.lost [1], the number of transactions whose Submit was acknowledged, but that no peer has at the end of the
+  run;
+- ordering.misreported [1], the number of transactions whose Submit failed, but that a peer has committed;
+- ordering.forked [1], 1 if orderers or peers have different blocks with the same number, and otherwise 0.
 
-Rows of resources are `<role>.<quantity>`, as `broker.cpu`. Without a ledger there are only cpu [1], the
-utilisation of the role's hosts, and memory [B], if it is known, over the samples of resources.csv.
-With one there is a value for each node and run, over the samples that overlap the workload (first
-call to last outcome):
+Rows of resources are named `<role>.<quantity>`, such as `broker.cpu`. A scenario without a ledger has only two of
+them, both over the samples of resources.csv: cpu [1], the utilization of the role's hosts, and memory [B], if it is
+known. A scenario with a ledger has one value per node and run, over the samples that overlap the workload (from its
+first call to its last outcome):
 
-- cpu [1], mean utilisation of the node's host, with whatever else runs there;
-- cpu_time [s], core-time of the nodes' own processes (the roles chaincode and couchdb have this alone);
-- memory [B], mean of what the samples found in use;
-- received, sent, written and read [B], network and disk in total. A disk is its machine's.
+- cpu [1], the mean CPU utilization of the node's host, including everything else that runs on that host;
+- cpu_time [s], the CPU time of the node's own processes. The roles chaincode and couchdb have only this row;
+- memory [B], the node's mean memory use over the samples;
+- received, sent, written and read [B], the total bytes received and sent on the network, and written to and read from
+  disk. The disk values are those of the node's machine.
 
-The role system has what machines use beside all nodes (`hosts.*.background`).
+The role system reports the background load of the machines (`hosts.*.background`).
 
-Means weigh a sample by its overlap; totals take it whole. A client has one sample, of the whole
-run, its memory is not modelled. Time in which the run only waited for a timeout, such as traffic.patience,
-counts neither here nor in the energies (`measured_s` of resources.csv).
+Means weight a sample by its overlap with the workload; totals include the whole sample. A client has one sample for
+the whole run, and its memory is not modelled. Time in which the run only waited for a timeout, such as
+traffic.patience, is excluded from the resources and the energies (`measured_s` of resources.csv).
 
-Rows of energy are there for roles whose machines or links have figures (doc/radio-and-energy.rst):
+Rows of energy exist for the roles whose machines or links have a power model (doc/radio-and-energy.rst):
 
-- energy.<role> [J] and energy.<role>.power [W], a value for each node and run, over the whole run;
-- energy.<role>.reading [J], the joules of all nodes of the role over the number of readings, a value
-  for each run; likewise .operation, .message, .request and .transaction, the last while the workload lasted;
-- after each of the energies its parts .idle, .busy and .radio [J].
+- energy.<role> [J] and energy.<role>.power [W], a node's energy and mean power over the whole run, with one value per
+  node and run;
+- energy.<role>.reading [J], the energy of all nodes of the role, divided by the number of readings, with one value per
+  run. The rows that end in .operation, .message, .request and .transaction divide by the number of those instead. The
+  energy per transaction covers only the duration of the workload;
+- each energy is also split into rows that end in .idle, .busy and .radio [J].
 
-The percentiles of more than a million operations, messages, requests, transactions or devices
-(`tables.MOST_ROWS`) are of a random part, the same each time: about half a million or more. Of a hundred,
-95 are within 98 / sqrt(n) percentage points of the one that is meant, n being how many of the values
-were in that part. All else is of all rows.
+If a table has more than a million operations, messages, requests, transactions or devices (`tables.MOST_ROWS`),
+percentiles are computed from a reproducible random sample of about half a million or more. With 95 % probability, such
+a percentile is within 98 / sqrt(n) percentage points of the requested one, where n is the number of values in the
+sample. All other statistics use all rows.
 
 `mean`, `stddev` (of the sample) and the percentiles (interpolated linearly) are over the values of all
 repetitions. `ci95` is half the width of the 95 % confidence interval of the mean by Student's t. Its

@@ -27,7 +27,7 @@ LOST, NO_SUBSCRIBER = "lost", "no-subscriber"
 HEADS = {OK: "delivered", LOST: "lost", IN_FLIGHT: "in flight", NO_SUBSCRIBER: "no subscriber"}  # of the outcomes
 MANY = 0.01  # share of a group's messages in flight at the end, above which a sentence points them out
 TITLE = "message balance: outcomes of MQTT messages by publisher group, counted once per subscriber"
-NOTE = "Loss includes messages that an outage still blocks at the end of the run."
+NOTE = "Messages that are still blocked by an outage at the end of the run count toward the loss."
 
 
 class Balance(Subject):
@@ -119,8 +119,9 @@ def _in_flight(tables: Tables) -> Iterator[str]:
             point = shares.idxmax()
             place = ", ".join(f"{name} {value}" for name, value in zip(tables.names, tables.values[point]))
             others = f", the worst of {(shares > MANY).sum()} such points" if (shares > MANY).sum() > 1 else ""
-            yield (f"{waiting[point]:,} of {counts[point]:,} messages from group {group} were still in flight "
-                   f"at the end{place and f' ({place}{others})'}. Delivery, latency and loss exclude them.")
+            yield (f"{waiting[point]:,} of {counts[point]:,} messages from group {group} were still in flight at the "
+                   f"end{place and f' ({place}{others})'}. The figures for delivery, latency and loss exclude these "
+                   "messages.")
 
 
 def _table(tables: Tables) -> Table:

@@ -62,6 +62,7 @@ def print_times(folder: Path) -> None:
 def show(folder: Path) -> Iterator[Section]:
     """Its section of the report, if there is one."""
     if table := table_of(folder):
-        yield Section(TITLE, "The simulated time comes from the cost profile, whatever the code computes. The real "
-                      "time was measured on the machine that ran the simulation, and does not affect the results. "
-                      "With several runs, the table shows the mean of the runs' medians.", tables=[table])
+        yield Section(TITLE, "The simulated CPU time of a chaincode call comes from the cost profile (fabric.costs), "
+                      "regardless of how much the chaincode really computes. The real time of a call was measured on "
+                      "the machine that ran the simulation, and does not affect the results. If there are several "
+                      "runs, the table shows the median of each run, averaged over the runs.", tables=[table])

@@ -105,10 +105,11 @@ def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
             for point, label, read, own in _by_key(tables, MOST_KEYS["report"])]
     words = [*tables.names, "round", "key or range", "operations", "clients"]
     yield Section(
-        "Conflicts", "A read conflict occurs if another transaction changes a key between the read and the commit. "
-        "Each attempt counts once, for its first conflicting key or range. Counts are summed over all repetitions. If "
-        "only some endorsers have committed the change, the transaction fails with ABORTED, and is listed under other "
-        "failures.",
+        "Conflicts", "A transaction has a read conflict if it reads a key, and another transaction changes that key "
+        "before the first one commits. Each failed attempt of a transaction is counted once, under the first "
+        "key or key range on which it conflicts. Counts are summed over all repetitions. If only some of a "
+        "transaction's endorsers have committed the conflicting change, their endorsements differ. Such a transaction "
+        "fails with ABORTED, and is counted under other failures instead of conflicts.",
         tables=[_of_rounds(tables), Table([*words, "conflicts", "changed in the same block"], rows, len(words),
                                           "By key", len(rows) > MOST_OPEN)])
 

@@ -49,7 +49,8 @@ def over_time(tables: Tables, activity: Activity, letters: int = WHOLE_PAGE) -> 
         f"Run {tables.first_run[1]} of "
         f"{'each sweep point' if len(courses) == len(tables.points) else 'the first sweep points'}. ")
     yield Section(
-        f"{title_of(noun)} over time", f"{runs}Completions per second{'' if 'failed' in ends else '; none failed'}. "
+        f"{title_of(noun)} over time",
+        f"{runs}The plot shows how many {noun} ended per second{'' if 'failed' in ends else '; none failed'}. "
         f"{'Dashed lines mark faults. ' * any(faults.values())}{tables.tell_clock()}".strip(),
         plots, [(end, ENDS[end]) for end in ends], is_wide=is_one)
 
@@ -86,7 +87,7 @@ def show_slowest(tables: Tables, activity: Activity, words: list[str], nouns: st
              for place, row in enumerate(rows.to_dict("records"))]
     nouns, stages = nouns or activity.nouns, ", with the time spent in each stage" if shown else ""
     yield Section(f"Slowest {nouns}",
-                  f"The slowest successful {nouns} of all runs{stages}. To see what one of them waited for, run the "
-                  "command from its row in the results folder.",
+                  f"The slowest successful {nouns} of all runs{stages}. To see where one of them spent its time, "
+                  "change to the results folder and run the command shown in its row.",
                   tables=[Table([*tables.names, "run", *words, "start [s]", "latency", *shown, "command"], cells,
                                 len(tables.keys) + 1 + len(words))])

@@ -58,8 +58,9 @@ class Devices(Subject):
     def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         """The same in the report, the most frequent texts, and the numbers over time."""
         if shown := [table for table in (_numbers(tables, summary, MAX_ROWS), _texts(tables)) if table.rows]:
-            yield Section("Devices", "Values recorded by device programs, over all nodes of a group and all "
-                          "repetitions. NaN and infinite values are excluded.", tables=shown)
+            yield Section("Devices", "Statistics of the values that device programs recorded with node.record, "
+                          "combined over all devices of a group and all repetitions. NaN and infinite values are "
+                          "excluded.", tables=shown)
         yield from _over_time(tables, summary)
 
 
@@ -129,10 +130,11 @@ def _over_time(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     names, faults = _names(tables, summary), events.faults(tables)
     plots = {f"recorded-{number}": _figure(names[quantity.name], quantity, tables.of_load(quantity.rows, "time_s"),
                                            faults) for number, quantity in enumerate(found[:MOST_PLOTS], 1)}
-    notes = ("The line is the mean of a group's values in each time interval, and the band spans their minimum and "
-             "maximum. A gap means that nothing was recorded for an unusually long time.",
-             "The line and the band use a random sample of the rows." * ("devices" in tables.shares),
-             f"These are the first {MOST_PLOTS} of {len(found)} quantities." * (len(found) > MOST_PLOTS),
+    notes = ("The line is the mean of the values that a device group recorded in each time interval. The band spans "
+             "the minimum and maximum of those values. A gap in the line means that nothing was recorded for an "
+             "unusually long time.",
+             "The line and the band use a random sample of the recorded values." * ("devices" in tables.shares),
+             f"Only the first {MOST_PLOTS} of {len(found)} quantities are plotted." * (len(found) > MOST_PLOTS),
              tables.tell_clock())
     yield Section("Records over time", name_first_run(tables, tables.devices) + " ".join(filter(None, notes)), plots)
 

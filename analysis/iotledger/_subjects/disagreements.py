@@ -64,10 +64,11 @@ class Disagreements(Subject):
             more = len(rows[MOST_SHOWN:])
             yield Section(
                 TITLE.capitalize(),
-                "Each endorser executes a proposal independently. If two of them read the same state "
-                "and get different results, the function is not deterministic: it may use the clock, random numbers "
-                "or a global variable. Different block heights are no fault of the chaincode: one peer had already "
-                "committed a change to a key that both read. Counts are summed over all repetitions."
+                "Each endorser executes a proposal independently. If two endorsers read the same state and get "
+                "different results, the chaincode function is not deterministic: it may use the clock, random numbers "
+                "or a global variable. A disagreement that is caused by different block heights is not a bug in the "
+                "chaincode: one peer had already committed a change to a key that both peers read. Counts are summed "
+                "over all repetitions."
                 + f" disagreements.csv has {more:,} more {noun(more, 'cases')}." * bool(more),
                 tables=[Table([*words, "example", count], rows[:MOST_SHOWN], len(words) + 1, "By function",
                               len(rows) > MOST_OPEN)])

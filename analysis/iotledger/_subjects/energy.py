@@ -110,6 +110,7 @@ def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     """The same in the report."""
     if (summary["unit"] == "J").any():
         table = _table(tables, summary)
-        yield Section("Energy", "Energy of all nodes of a role, divided by the number of readings, operations or "
-                      "transactions. It is the sum of the idle baseline, computation (busy) and the radio."
+        yield Section("Energy", "Energy that all nodes with the same role consumed, divided by the number of readings, "
+                      "operations or transactions. The total is the sum of the energy at idle power, the additional "
+                      "energy of computation (busy), and the energy of the radio."
                       + "".join(f" {note}" for note in _notes(tables, table)), tables=[table])

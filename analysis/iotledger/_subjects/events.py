@@ -73,7 +73,7 @@ def show_all(tables: Tables) -> Iterator[Section]:
         shown.append(_listed(tables, notable))
     if len(notable) < len(events) or len(notable) > MAX_EVENTS:
         shown.append(_counted(tables, events))
-        note = f"A count is the number of rows in events.csv; one row can cover many messages. {note}".strip()
+        note = f"Each count is a number of rows in events.csv, and one row can report many messages. {note}".strip()
     yield Section("Events", note, tables=shown)
 
 
@@ -88,7 +88,7 @@ def show_log(tables: Tables) -> Iterator[Section]:
     parts = {"Lines": own} if len(own) <= MAX_LINES else {f"The first {half} lines": own[:half],
                                                           f"The last {half} lines": own[-half:]}
     place = ", ".join(f"{name} {value}" for name, value in zip(tables.names, tables.values[point]))
-    yield Section("Log", f"Devices logged {len(lines):,} {noun(len(lines), 'lines')}; events.csv has all. "
+    yield Section("Log", f"Devices logged {len(lines):,} {noun(len(lines), 'lines')}; events.csv contains all of them. "
                   f"{tables.tell_clock()}".strip(), tables=[
                       Table(["time [s]", "node", "text"],
                             [[f"{time:.3f}", node, clipped(text)]

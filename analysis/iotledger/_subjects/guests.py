@@ -33,7 +33,8 @@ class Guests(Subject):
     def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         """The same in the report."""
         if (table := _table(tables)).rows:
-            yield Section(TITLE.capitalize(), "Real programs took part in this run.", tables=[table])
+            yield Section(TITLE.capitalize(), "Real programs were connected to this simulation through iot-ledger "
+                          "serve. The table summarizes their connections.", tables=[table])
 
 
 def _table(tables: Tables) -> Table:

@@ -62,13 +62,11 @@ class Load(Subject):
         which = " of each sweep point" if len(drawn) == len(found) else " of the busiest sweep points"
         yield Section(
             "Bottlenecks",
-            "Utilization of the busiest core, link and disk, and the longest queueing delay. Utilization is measured "
-            "separately for each kind of traffic, such as a workload round, and the highest value is shown. "
-            "Warm-up and pauses are excluded. "
-            f"A resource with at least {percent(FULL)} "
-            f"utilization is a bottleneck. The plots show the first run"
-            f"{which * (len(found) != 1)}. "
-            f"{tables.tell_clock()}".strip(),
+            "Utilization of the busiest core, link and disk, and the longest queueing delay. Utilization is averaged "
+            "separately over the period in which each kind of traffic is active, such as one workload round. The "
+            "highest of these averages is shown. Warm-up and pauses in the traffic are excluded. A resource with at "
+            f"least {percent(FULL)} utilization is a bottleneck. The plots show the first "
+            f"run{which * (len(found) != 1)}. {tables.tell_clock()}".strip(),
             dict(_over_time(tables, labels)),
             list(zip(labels.values(), figures.CURVE_COLOURS)) if len(drawn) > 1 else [],
             tables=[Table(head, cells, len(head))])

@@ -185,7 +185,7 @@ def _show_latency(found: dict[str, pd.Series], tables: Tables, summary: pd.DataF
                       list(zip(found, figures.CURVE_COLOURS)))
         parts = {"parts-all": report_figures.parts(every_bar, "Mean of each operation", frame.title)}
     else:
-        yield Section("Latency", "Mean over the completed operations of all repetitions"
+        yield Section("Latency", "Mean latency of the completed operations of all repetitions"
                       + ", with its 95 % confidence interval" * has_intervals(summary) + ".",
                       {f"latency-{name}": report_figures.latency(summary, frame, name, "operations")
                        for name in found},
@@ -193,7 +193,8 @@ def _show_latency(found: dict[str, pd.Series], tables: Tables, summary: pd.DataF
         parts = {f"parts-{name}": report_figures.parts(of_operation, figures.title_of(name), frame.title)
                  for name, of_operation in bars.items()}
     yield Section("Latency by stage",
-                  "Mean time in each stage. The stages add up to the mean latency, shown above each bar.", parts,
+                  "Mean time that an operation spends in each stage. The stages add up to the mean latency, shown "
+                  "above each bar.", parts,
                   report_figures.part_legend(every_bar), has_switch=True, is_wide=bool(frame.curve_keys))
 
 
@@ -218,7 +219,7 @@ def _show_numbers(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
             head.append("wrong keys caught")
             rows = [[*row, _caught_share(found, point)] for row, point in zip(rows, points)]
         shown.append(Table(head, rows, len(tables.keys), heading=figures.title_of(kind)))
-    yield Section("Statistics by operation", "Latencies are those of completed operations.", tables=shown)
+    yield Section("Statistics by operation", "Latency statistics include only completed operations.", tables=shown)
 
 
 def _numbers(found: dict[tuple[int, str], dict[str, Any]], point: int, kind: str, has_interval: bool) -> Sequence[str]:

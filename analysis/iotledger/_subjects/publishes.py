@@ -30,8 +30,8 @@ class Publishes(Activity):
     words, whom = ("group", "outcome"), "node"
     good, bad, succeeded = "accepted", "refused or lost", "were accepted"
     title, heading = "messages of {}, until the broker's acknowledgement (QoS 0: until sent)", "Messages of {}"
-    note = ("Latency from the publish call to the broker's acknowledgement; with QoS 0, until the message was written "
-            "to the connection. Messages still pending at the end are excluded.")
+    note = ("Latency is measured from the publish call to the broker's acknowledgement. With QoS 0, it ends when the "
+            "message is written to the connection. Messages still pending at the end of the run are excluded.")
     are_messages, work = True, "message"
 
     def prepare(self, tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:

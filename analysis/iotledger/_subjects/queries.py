@@ -49,9 +49,10 @@ class Queries(Subject):
         """The same in the report."""
         if (table := _table(tables)).rows:
             yield Section(
-                "Rich queries", "Queries that differ only in their values share a row. The row shows the mean number "
-                "of documents that CouchDB examined and returned. A query counts once for each endorser that executed "
-                "it. A query without an index gets slower as the state grows.", tables=[table])
+                "Rich queries", "Queries that differ only in the values in their selectors are combined in one row. "
+                "The row shows the mean number of documents that CouchDB examined and returned. A query counts once "
+                "for each endorser that executed it. A query without an index gets slower as the state "
+                "grows.", tables=[table])
 
 
 def _table(tables: Tables) -> Table:

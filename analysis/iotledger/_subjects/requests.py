@@ -44,7 +44,8 @@ class Requests(Activity):
     nouns, prefix, words, whom = "requests", "request", ("outcome", "code"), "application"
     good, bad, succeeded = "succeeded", "failed", "succeeded"
     title = "service requests: latency from the registry lookup to the fetched response"
-    heading, note = "Service requests", "Latency from the registry lookup to the fetched response."
+    heading, note = "Service requests", ("Latency is measured from when an application looks the service up in the "
+                                         "ledger's registry until it has fetched the response.")
     work, workers = "request", ("application", "provider", "gateway")
 
     def ended(self, rows: pd.DataFrame) -> pd.Series:
@@ -66,11 +67,11 @@ class Requests(Activity):
                 for name, (quantity, heading) in MAPS.items()}
         if maps := {name: figure for name, figure in maps.items() if figure}:
             yield Section("Latency and cost by both swept keys",
-                          "All values are means. A peer's cost includes sending every chaincode event to every "
-                          "device.", maps)
+                          "All values are means. A peer's CPU time and bytes sent include delivering every chaincode "
+                          "event to every device.", maps)
         if bars := figures.bars(summary, frame, self.prefix):
-            yield Section("Request latency by stage", "Mean time of successful requests in each stage. The stages add "
-                          "up to the mean latency, shown above each bar.",
+            yield Section("Request latency by stage", "Mean time that successful requests spend in each stage. The "
+                          "stages add up to the mean latency, shown above each bar.",
                           {"steps": report_figures.parts(bars, "Mean of all requests", frame.title)},
                           report_figures.part_legend(bars), has_switch=True, is_wide=bool(frame.curve_keys))
         yield from slowest.show(tables, self, tables.requests)

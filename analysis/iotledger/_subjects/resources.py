@@ -102,8 +102,9 @@ def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
                     "Bars", [name for _, name in PATTERNS.values()])
                 note = f". {kind}: {'; '.join(f'{look} {other}' for look, other in zip(looks, others))}"
         yield Section(
-            "Resources by role", f"Mean over nodes and repetitions{', during the workload' * tables.has_workload}"
-            f"{note}. CPU is the utilization of the node's host.",
+            "Resources by role", "Mean resource usage over all nodes with the same role and all "
+            f"repetitions{', during the workload' * tables.has_workload}{note}. The CPU value is the utilization of "
+            "the whole host on which a node runs.",
             {f"usage-{number}": figure for number, figure in enumerate(_usage(summary, frame, colours, dashes), 1)},
             legend)
     own = tables.of_first_run(tables.resources, "time_s")
@@ -113,7 +114,8 @@ def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     if nodes or usage.rows:
         yield Section(
             "Resources over time" if nodes else "Resources",
-            f"{name_first_run(tables, tables.resources)}resources.csv has all nodes and runs. {tables.tell_clock()}".strip(),
+            f"{name_first_run(tables, tables.resources)}resources.csv contains the values of all nodes and runs. "
+            f"{tables.tell_clock()}".strip(),
             {f"resources-{number}": figure for number, figure in enumerate(
                 _over_time(own, nodes, events.faults(tables)), 1)} if nodes else None,
             list(zip(nodes, figures.CURVE_COLOURS)), tables=[usage] if usage.rows else [])

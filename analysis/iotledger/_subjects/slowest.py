@@ -89,8 +89,9 @@ def show(tables: Tables, activity: Activity, rows: pd.DataFrame, note: str = "")
         f"Tail latency of {nouns}",
         f"The slowest 1 % of successful {nouns}, compared with the other 99 %"
         f"{', in a random sample' * (activity.name in tables.shares)}. "
-        + (f"Stage times are means, and add up to the mean latency. {note}".strip() if shown else
-           "This result has no latency stages."),
+        + ("The time shown for each stage is a mean, and the stages add up to the mean latency. "
+           f"{note}".strip() if shown else
+           "This result does not break the latency down into stages."),
         {f"slowest-{nouns}-{number}": report_figures.parts(own, heading, across)
          for number, (heading, own) in enumerate(bars.items(), 1)} or None,
         report_figures.part_legend([bar for own in bars.values() for bar in own]), has_switch=True,

@@ -58,8 +58,9 @@ class Streams(Activity):
                  *(human(found[point, f"stream.{name}"]["mean"], "s") for name in (*STEPS, "behind", "stalled")),
                  f"{found[point, 'stream.viewers']['max']:.0f}"]
                 for point in points_in(tables.streams) if (point, "stream.viewers") in found]
-        yield Section("Viewers", "Mean times to get the token, to connect and to fill the buffer. Also shown are the "
-                                 "last frame's delay from capture to display, and the total stall time.",
+        yield Section("Viewers", "Mean time that a viewer takes to get its access token, to connect to the server and "
+                                 "to fill its playback buffer. The table also shows the last frame's delay from "
+                                 "capture to display, and the total time for which playback stalled.",
                       tables=[
                           Table([*tables.names, "token", "connect", "buffer", "live delay", "stall time",
                                  "peak viewers"], rows, len(tables.keys))])

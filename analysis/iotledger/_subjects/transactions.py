@@ -211,8 +211,8 @@ def _show_latency(found: dict[str, pd.Series], tables: Tables, summary: pd.DataF
     if frame.x_key is None:
         bars = {"Mean of each round": every_bar}
     yield Section("Latency by stage",
-                  "Mean time of successful transactions in each stage. The stages add up to the mean latency, shown "
-                  f"above each bar. {LAST_STAGE}",
+                  "Mean time that successful transactions spend in each stage. The stages add up to the mean latency, "
+                  f"shown above each bar. {LAST_STAGE}",
                   {f"stages-{number}": report_figures.parts(of_round, heading, frame.title)
                    for number, (heading, of_round) in enumerate(bars.items(), 1)},
                   report_figures.part_legend(every_bar), has_switch=True, is_wide=bool(frame.curve_keys))

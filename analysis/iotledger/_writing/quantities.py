@@ -21,11 +21,11 @@ from .._results import conditions
 EVENT_COUNT = f"NAME {conditions.OF_EVENTS}"
 ONLY_IN_ANSWER = (conditions.STAGE, conditions.CAUSE, conditions.ATTACKS)
 MEANINGS = {  # as in doc/results.rst and doc/limits.rst
-    "latency": "the mean (default), median, max or a percentile, of the successes",
-    "loss": "the failure rate; for MQTT, from the message balance",
-    "success": "the complement of the failure rate",
-    "throughput": "successes per second; for a round of a workload, Caliper's throughput",
-    **dict.fromkeys(conditions.USED, "the utilization of the busiest node, of one role or of all"),
+    "latency": "the mean (default), median, max or a percentile of the latency of successful operations",
+    "loss": "the failure rate; for MQTT, the share of messages that failed to reach their subscribers",
+    "success": "the success rate, which is 1 minus the failure rate",
+    "throughput": "successes per second; for a round of a workload, the throughput as Caliper computes it",
+    **dict.fromkeys(conditions.USED, "the utilization of the busiest node, among all nodes or those of one role"),
     "memory": "the peak memory of any node",
     EVENT_COUNT: "how many events of that name a run has",
     conditions.STAGE: "the stage with the largest mean share of the latency",
@@ -70,7 +70,7 @@ def rows() -> list[Row]:
     columns = TABLES["operations"]["columns"]
     for part in PARTS:
         name = f"<operation>.{part}"
-        found[name] = Row(name, "s", columns[f"{part}_s"][2], "A part of the latency of a key verification operation.")
+        found[name] = Row(name, "s", columns[f"{part}_s"][2], "A stage of the latency of a key verification operation.")
     return [row for name, row in found.items() if not re.fullmatch(r"(<\w+>\.?)+", name)]
 
 
