@@ -2,7 +2,7 @@
 # two sites. Both ordering services cut a block after 200 ms or 100 transactions. doc/bft.rst explains the results.
 name: bft-cost
 question: What does BFT cost compared with Raft, with 4 to 13 orderers and 0 to 100 ms between sites?
-answer: [mean light latency, full throughput, block.consensus, orderer.cpu_time]
+answer: [median light latency, full throughput, block.consensus, orderer.cpu_time]
 
 network:
   fidelity: message

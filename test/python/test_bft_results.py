@@ -4,6 +4,7 @@
 """What results say of an ordering service under faults and lies, checked against the raw tables."""
 
 import math
+import re
 from pathlib import Path
 
 import iotledger as il
@@ -131,3 +132,17 @@ def test_a_partition_survives_the_resolved_scenario():
     text = scenario.set("faults", [{"type": "partition", "node": "orderer*", "at": "1s"}]).to_yaml()
 
     assert il.Scenario.parse(text).to_yaml() == text and text.count("type: partition") == 1
+
+
+@pytest.mark.long
+def test_the_table_of_the_manual_is_what_the_scenario_gives(tmp_path):
+    page = (ROOT / "doc" / "bft.rst").read_text(encoding="utf-8")
+    rows = re.findall(r"^(?:the leader|a site)\D+?  (\d+)\D+(\d+) +([\d.]+) +([\d.]+)$", page, re.MULTILINE)
+
+    found = il.sweep(ROOT / "scenarios" / "bft-faults.yaml", out=tmp_path).summary
+    lost, pause = (list(found.loc[found["quantity"] == f"ordering.{name}", "mean"]) for name in ("lost", "pause"))
+
+    assert len(rows) == 4
+    for fault, (raft_lost, bft_lost, *pauses_shown) in enumerate(rows):
+        assert [int(raft_lost), int(bft_lost)] == lost[fault::4]
+        assert [*map(float, pauses_shown)] == pytest.approx(pause[fault::4], rel=0.03, abs=0.06)

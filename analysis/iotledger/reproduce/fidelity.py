@@ -37,7 +37,9 @@ SMALL = {"keyVerification": {"keyVerification.devices": 10, "keyVerification.rou
                              "keyVerification.payload": "100KB"},
          "fabric": {"workload.maxTxNumber": 100, "workload.maxTxDuration": "10s"},
          "platform": {"platform.duration": "20s"}}
-OWN_SMALL = {"broker-restart": {"traffic.publishers.count": 200},
+OWN_SMALL = {"bft-cost": {"fabric.OrdererType": "BFT", "network.trunk.delay": "25ms"},
+             "bft-faults": {"fabric.OrdererType": "BFT"},
+             "broker-restart": {"traffic.publishers.count": 200},
              "cold-chain": {f"devices.{group}.count": 20 for group in ("de", "fr", "pl")},
              "lossy-links": {"network.link.loss": 0.01, "keyVerification.devices": 20,
                              "keyVerification.payload": "1KB", "keyVerification.rounds": 100},
