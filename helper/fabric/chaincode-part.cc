@@ -35,6 +35,13 @@ namespace
 
 constexpr const char* TIMEOUT_KEY = "fabric.chaincodeTimeout";
 
+/// @return how messages name a chaincode. A service, and many a folder, is itself called chaincode.
+std::string
+NameChaincodeInMessages(const std::string& name)
+{
+    return name == "chaincode" ? name : "chaincode " + name;
+}
+
 /// A peer's crash kills its chaincode, whose global variables start afresh at the next call.
 struct CrashingChaincode : Crashable
 {
@@ -121,6 +128,18 @@ class ChaincodePart : public SimulationPart
     void Describe(RunStatistics& statistics) const override
     {
         statistics.warnings.insert(statistics.warnings.end(), m_warnings.begin(), m_warnings.end());
+        std::set<std::string> rejecting; // chaincodes
+        for (const auto& [name, process] : m_processes)
+        {
+            const auto chaincode = name.substr(0, name.find('.'));
+            const auto reason = process->FindUnhandledRejection();
+            if (reason && rejecting.insert(chaincode).second)
+            {
+                statistics.warnings.push_back(NameChaincodeInMessages(chaincode) +
+                                              ": unhandled promise rejection (" + *reason +
+                                              "); see logs/" + name + ".log in the run's folder");
+            }
+        }
     }
 
     void Dispose() override
@@ -178,7 +197,7 @@ class ChaincodePart : public SimulationPart
                 if (!process)
                 {
                     settings.mspId = organization.GetMspId();
-                    settings.title = "chaincode " + spec.name +
+                    settings.title = NameChaincodeInMessages(spec.name) +
                                      (settings.command.arguments.empty() ? " at " + source.text
                                       : owner == "all"                   ? ""
                                                                          : " of " + owner);
@@ -198,7 +217,7 @@ class ChaincodePart : public SimulationPart
     ProgramCommand MakeCommand(const ChaincodeSpec& spec, const ChaincodeSource& source)
     {
         ProgramCommand command;
-        const auto title = "chaincode " + spec.name + ": ";
+        const auto title = NameChaincodeInMessages(spec.name) + ": ";
         try
         {
             if (source.kind == ChaincodeSource::Kind::FOLDER)
@@ -239,7 +258,12 @@ class ChaincodePart : public SimulationPart
                         function.cpuSeconds.push_back(*usage.cpuSeconds);
                     }
                 },
-                [this](const std::string& text) { m_warnings.insert(text); },
+                [this, chaincode](const std::string& function, const std::string& text) {
+                    if (m_late.emplace(chaincode, function).second) // each call may have its key
+                    {
+                        m_warnings.insert(NameChaincodeInMessages(chaincode) + ": " + text);
+                    }
+                },
                 [this](const std::string& text) {
                     m_failure = m_failure.empty() ? text : m_failure;
                     Simulator::Stop();
@@ -293,7 +317,8 @@ class ChaincodePart : public SimulationPart
     std::deque<CrashingChaincode> m_crashing;
     std::map<std::pair<std::string, std::string>, Function> m_functions; //!< by chaincode and name
     std::set<std::string> m_warnings;
-    std::string m_failure; //!< the first
+    std::set<std::pair<std::string, std::string>> m_late; //!< chaincodes and functions warned of
+    std::string m_failure;                                //!< the first
 };
 
 } // namespace

@@ -104,6 +104,12 @@ DescribeFabric()
         Own("fabric.chaincodeTimeout", Form::TIME, "",
             "Wall-clock timeout for a real chaincode to start, and to answer each call. If the "
             "timeout expires, the run fails. Default: 30s.").AtLeast(Seconds(1)).Optional(),
+        Own("fabric.startDate", Form::TEXT, "",
+            "What the ledger's clocks show when the simulation starts: a date such as 2027-03-01, "
+            "or a date and time such as 2027-03-01T08:30:00Z. The default time zone is UTC. "
+            "Transaction timestamps, ${time} and the clock of workload modules count from it. "
+            "Certificates are valid for ten years from the day before, so real programs need a "
+            "date within the last ten years. Default: 2026-01-01.").Optional(),
         Own("fabric.chaincodeName", Form::TEXT, "none",
             "Name under which the chaincode is installed and appears in transactions. none: the "
             "chaincode's own name."),
@@ -424,6 +430,11 @@ DescribeFabric()
             "conflicts.csv lists them.", {
             {"channel", "The channel."},
             {"code", "The TxValidationCode."}}},
+        {"guest-invalid",
+            "A transaction of a real program was committed as invalid. The column node names the "
+            "first peer that committed it, and detail names its function and its creator.", {
+            {"channel", "The channel."},
+            {"code", "The TxValidationCode."}}},
         {"private-data-late",
             "A peer delayed a block's commit by a second or more while it pulled the block's "
             "private data.", {
@@ -657,7 +668,9 @@ ConflictRow::Describe()
     // clang-format off
     static const auto table = DescribeTable("conflicts", ResultTable::Join::APPEND,
         "One row per read conflict that was reported to a client. A retried transaction can have "
-        "several rows.", {
+        "several rows. A real program's conflict is recorded at its first commit: its round is "
+        "guests, id is its index in the block, client is the common name in its creator's "
+        "certificate, and operation is its function.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("time_s", &Row::time, "s", "When the client was notified of the conflict."),
         Column("round", &Row::round, "", "Round of the transaction, as in transactions.csv."),

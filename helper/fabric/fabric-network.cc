@@ -8,13 +8,14 @@
 
 #include "ns3/abort.h"
 #include "ns3/boolean.h"
-#include "ns3/default-epoch.h"
+#include "ns3/integer.h"
 #include "ns3/lifecycle-chaincode.h"
 #include "ns3/name-list.h"
 #include "ns3/names.h"
 #include "ns3/node-group.h"
 #include "ns3/pem-encoding.h"
 #include "ns3/simulator.h"
+#include "ns3/uinteger.h"
 
 #include <algorithm>
 
@@ -102,6 +103,14 @@ void
 FabricNetwork::Place(const Settings& settings, HostHelper& hosts)
 {
     m_settings = settings;
+    if (settings.epoch != DEFAULT_EPOCH) // else the factories keep what they were given
+    {
+        for (auto* factory :
+             {&m_ordererFactory, &m_peerFactory, &m_clientFactory, &m_directClientFactory})
+        {
+            factory->Set("Epoch", IntegerValue(settings.epoch));
+        }
+    }
     if (settings.deployments.empty())
     {
         const auto makeAny = [make = settings.makeChaincode](const std::string& /* peer */) {
@@ -175,7 +184,7 @@ FabricNetwork::Install(Ptr<const NetworkTopology> topology,
     int64_t next = stream;
     random->SetStream(next++);
     m_consortium =
-        std::make_unique<FabricConsortium>(m_settings.organizations, DEFAULT_EPOCH, random);
+        std::make_unique<FabricConsortium>(m_settings.organizations, m_settings.epoch, random);
     const auto assignStreams = [&next](const auto& objects) {
         for (const auto& object : objects)
         {
@@ -358,7 +367,7 @@ FabricNetwork::MakeAdministrator(const FabricIdentity& identity, int64_t stream)
                                                     endpoint.name));
         stream += orderers.back()->AssignStreams(stream);
     }
-    return std::make_unique<ChannelAdministrator>(environment, orderers, DEFAULT_EPOCH);
+    return std::make_unique<ChannelAdministrator>(environment, orderers, m_settings.epoch);
 }
 
 const std::vector<Ptr<FabricOrderer>>&
@@ -531,6 +540,12 @@ FabricNetwork::GetChaincode() const
     return m_settings.chaincode;
 }
 
+int64_t
+FabricNetwork::GetEpoch() const
+{
+    return m_settings.epoch;
+}
+
 std::vector<std::string>
 FabricNetwork::GetChannels(const FabricIdentity& identity) const
 {
@@ -642,6 +657,10 @@ Ptr<Transport>
 FabricNetwork::MakeTransport(Participant& participant, Ptr<Transport> transport)
 {
     auto tls = CreateObject<TlsTransport>();
+    if (m_settings.epoch != DEFAULT_EPOCH)
+    {
+        tls->SetAttribute("Epoch", UintegerValue(m_settings.epoch));
+    }
     if (m_configureTls)
     {
         m_configureTls(*tls);

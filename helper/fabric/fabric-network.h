@@ -9,6 +9,7 @@
 
 #include "ns3/channel-administrator.h"
 #include "ns3/channel-config.h"
+#include "ns3/default-epoch.h"
 #include "ns3/fabric-consortium.h"
 #include "ns3/fabric-direct-client.h"
 #include "ns3/fabric-gateway-client.h"
@@ -95,6 +96,8 @@ class FabricNetwork
 
         /// The collections of `chaincode` that direct clients name to the discovery service.
         std::vector<std::string> discoveredCollections{};
+
+        int64_t epoch{DEFAULT_EPOCH}; //!< simulated time zero [s] since 1970-01-01 UTC
     };
 
     /// A node of the network with its machine and programs.
@@ -208,6 +211,7 @@ class FabricNetwork
     Ptr<Process> GetWorker(uint32_t number) const; //!< @param number from 0
     std::size_t CountWorkers() const;              //!< @return how many workers there are
     const std::string& GetChaincode() const;
+    int64_t GetEpoch() const; //!< @return Settings::epoch
 
     /// @return the clients on the node @p name, and those of the user @p name on other nodes.
     std::vector<Ptr<FabricClient>> FindClients(const std::string& name) const;

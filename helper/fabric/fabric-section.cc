@@ -23,6 +23,7 @@
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
 #include "ns3/section.h"
+#include "ns3/start-date.h"
 
 #include <algorithm>
 #include <set>
@@ -311,6 +312,7 @@ class FabricSection : public Section
     {
         TakeFaults(point, point.GetSettings<LedgerSettings>()); // they have their nodes now
         CheckLedger(point);
+        ReadStartDate(point);
         CheckChaincodePrograms(point, point.Get<LedgerSettings>().organizations);
         CheckCollections(point);
     }

@@ -7,6 +7,7 @@
 #include "ledger-recorder.h"
 
 #include "cell-spelling.h"
+#include "fabric-common.pb.h"
 #include "fabric-peer.pb.h"
 
 #include "ns3/event-log.h"
@@ -26,6 +27,39 @@ namespace
 {
 
 using Text = const std::string&;
+
+/// What the envelope of a transaction says of it. What cannot be decoded is empty.
+struct RecordedCall
+{
+    explicit RecordedCall(const std::string& bytes)
+    {
+        const auto decode = [](auto message, const std::string& encoded) {
+            message.ParseFromString(encoded);
+            return message;
+        };
+        const auto payload = decode(fabric::Payload(), decode(fabric::Envelope(), bytes).payload());
+        const auto& header = payload.header();
+        id = decode(fabric::ChannelHeader(), header.channel_header()).tx_id();
+        creator = FabricIdentity::Parse(
+            SharedBytes(decode(fabric::SignatureHeader(), header.signature_header()).creator()));
+        const auto transaction = decode(fabric::Transaction(), payload.data());
+        if (transaction.actions().empty())
+        {
+            return;
+        }
+        const auto action =
+            decode(fabric::ChaincodeActionPayload(), transaction.actions(0).payload());
+        const auto proposal =
+            decode(fabric::ChaincodeProposalPayload(), action.chaincode_proposal_payload());
+        const auto call = decode(fabric::ChaincodeInvocationSpec(), proposal.input());
+        const auto& arguments = call.chaincode_spec().input().args();
+        function = arguments.empty() ? "" : arguments[0];
+    }
+
+    std::string id;
+    std::optional<FabricIdentity> creator;
+    std::string function;
+};
 
 } // namespace
 
@@ -50,6 +84,12 @@ LedgerRecorder::Watch(const FabricNetwork& network)
         WatchPeer(peer, peer->GetEnvironment().name);
         WatchPrivateData(peer, peer->GetEnvironment().name);
     }
+}
+
+void
+LedgerRecorder::WatchGuests(std::function<bool(const FabricIdentity& creator)> isGuest)
+{
+    m_isGuest = std::move(isGuest);
 }
 
 void
@@ -130,22 +170,75 @@ LedgerRecorder::AddAttempt(Attempts& attempts,
     }
     const auto& [channel, conflict] = found.mapped();
     ConflictRow row;
-    row.run = m_run;
     row.time = result.ended;
     row.round = round;
     row.id = number;
     row.attempt = attempts.count;
     row.client = client;
     row.operation = operation;
-    row.channel = channel;
     row.block = result.block;
     row.code = result.code;
+    AddConflict(row, channel, conflict);
+}
+
+void
+LedgerRecorder::AddConflict(ConflictRow& row,
+                            const std::string& channel,
+                            const ReadConflict& conflict)
+{
+    row.run = m_run;
+    row.channel = channel;
     row.key = SpellKey(conflict.collection.empty() ? conflict.key
                                                    : NamePrivateKey(channel, conflict.key));
     row.collection = conflict.collection;
     row.rangeEnd = SpellKey(conflict.rangeEnd.value_or(""));
     row.changedIn = conflict.isWithinBlock ? "same-block" : "earlier-block";
     AddRow(m_conflicts, row);
+}
+
+void
+LedgerRecorder::RecordGuests(const std::string& peer,
+                             const std::string& channel,
+                             const SharedBytes& bytes)
+{
+    constexpr std::size_t LONGEST = 200; // [B] shown of a name
+    fabric::Block block;
+    block.ParseFromString(bytes.ToString());
+    const auto& codes = block.metadata().metadata(fabric::TRANSACTIONS_FILTER);
+    for (int i = 0; i < block.data().data_size(); ++i)
+    {
+        const auto verdict = static_cast<fabric::TxValidationCode>(static_cast<uint8_t>(codes[i]));
+        if (verdict == fabric::VALID)
+        {
+            continue;
+        }
+        const RecordedCall call(block.data().data(i));
+        if (!call.creator || !m_isGuest(*call.creator))
+        {
+            continue;
+        }
+        const std::string code = fabric::TxValidationCode_Name(verdict);
+        const auto client = SpellExcerpt(call.creator->GetCommonName(), 0, LONGEST);
+        const auto function = SpellExcerpt(call.function, 0, LONGEST);
+        m_events.Add(peer,
+                     "guest-invalid",
+                     channel + " block " + std::to_string(block.header().number()) + ": " + code +
+                         " in " + function + " by " + client,
+                     EventFields().Channel(channel).Code(code));
+        if (const auto found = m_found.extract(call.id))
+        {
+            ConflictRow row;
+            row.time = Simulator::Now();
+            row.round = "guests";
+            row.id = i;
+            row.attempt = 1;
+            row.client = client;
+            row.operation = function;
+            row.block = block.header().number();
+            row.code = code;
+            AddConflict(row, channel, found.mapped().second);
+        }
+    }
 }
 
 void
@@ -452,7 +545,10 @@ LedgerRecorder::WatchPeer(Ptr<FabricPeer> peer, const std::string& name)
     peer->TraceConnectWithoutContext(
         "BlockCommitted",
         MakeSink<Text, uint64_t, uint32_t, uint32_t>(
-            [this, ledgers](Text channel, uint64_t number, uint32_t transactions, uint32_t) {
+            [this, ledgers, name](Text channel,
+                                  uint64_t number,
+                                  uint32_t transactions,
+                                  uint32_t valid) {
                 auto& block = m_blocks[{channel, number}];
                 if (block.firstCommit.IsStrictlyNegative())
                 {
@@ -460,6 +556,10 @@ LedgerRecorder::WatchPeer(Ptr<FabricPeer> peer, const std::string& name)
                     block.transactions = transactions;
                     block.bytes = ledgers->GetLedger(channel).GetBlock(number).GetSize();
                     RecordResumption(channel, number);
+                    if (m_isGuest && valid < transactions)
+                    {
+                        RecordGuests(name, channel, ledgers->GetLedger(channel).GetBlock(number));
+                    }
                 }
                 block.lastCommit = Simulator::Now();
             }));

@@ -14,6 +14,7 @@
 #include "ns3/read-conflict.h"
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <string>
 #include <utility>
@@ -25,6 +26,7 @@ namespace iotledger
 {
 
 class EventLog;
+struct ConflictRow;
 
 /**
  * @ingroup iot-ledger
@@ -43,6 +45,10 @@ class LedgerRecorder
     LedgerRecorder(uint64_t run, EventLog& events);
 
     void Watch(const FabricNetwork& network);
+
+    /// Also records the invalid transactions of real programs, which only the blocks tell of.
+    /// @param isGuest whether a transaction's creator is a real program
+    void WatchGuests(std::function<bool(const FabricIdentity& creator)> isGuest);
 
     /// Writes the row of a transaction that has ended.
     /// @param round label of the round, or the name of the part that the transaction belongs to
@@ -129,6 +135,12 @@ class LedgerRecorder
                     const std::string& client,
                     const std::string& operation,
                     const TransactionResult& result);
+    /// Completes @p row with what a peer has found, and writes it.
+    void AddConflict(ConflictRow& row, const std::string& channel, const ReadConflict& conflict);
+    /// Writes the events and conflicts of real programs in a block that @p peer has committed.
+    void RecordGuests(const std::string& peer,
+                      const std::string& channel,
+                      const SharedBytes& bytes);
     void WatchOrderer(Ptr<FabricOrderer> orderer, const std::string& name);
     void RecordConsensusEvent(const std::string& orderer,
                               const std::string& channel,
@@ -158,6 +170,7 @@ class LedgerRecorder
     std::map<std::string, Crash> m_crashes;       //!< by channel: the leader's, until a new block
     std::map<std::string, uint64_t> m_terms;      //!< by channel: the highest term or view
     std::vector<Unconfirmed> m_unconfirmed;
+    std::function<bool(const FabricIdentity& creator)> m_isGuest; //!< null: there are none
 };
 
 } // namespace iotledger

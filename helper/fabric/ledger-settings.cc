@@ -13,6 +13,7 @@
 #include "ns3/iot-service-platform.h"
 #include "ns3/key-value-chaincode.h"
 #include "ns3/ordering-settings.h"
+#include "ns3/start-date.h"
 
 namespace ns3
 {
@@ -87,6 +88,7 @@ MakeLedgerSettings(const ScenarioPoint& scenario)
     settings.chaincode = settings.deployments.front().name;
     settings.discoveredCollections = scenario.GetTexts("workload.collectionNames");
     settings.onlyFirstPeerPulls = scenario.GetText("fabric.gossip.orgLeader") == "first";
+    settings.epoch = ReadStartDate(scenario);
     settings.hasTls = scenario.GetText("network.transport") == "tls";
     settings.hasMutualTls = scenario.GetText("network.tls.mutual") == "true";
     return settings;

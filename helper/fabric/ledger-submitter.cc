@@ -230,7 +230,7 @@ LedgerSubmitter::MakeContext(const RoundSpec& round,
                               isNode ? CallerIdForm::NODE : CallerIdForm::GO)
             .value_or("");
     };
-    context.now = Simulator::Now();
+    context.now = Simulator::Now() + Seconds(m_network.GetEpoch() - DEFAULT_EPOCH);
     context.seed = m_seed;
     context.arguments = &round.arguments;
     context.draw = [this](uint64_t bound) {

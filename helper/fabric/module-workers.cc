@@ -6,7 +6,6 @@
 
 #include "module-workers.h"
 
-#include "ns3/default-epoch.h"
 #include "ns3/freezer.h"
 #include "ns3/module-process.h"
 #include "ns3/pem-encoding.h"
@@ -304,7 +303,7 @@ ModuleWorkers::DescribeNetwork() const
                          {"workspace", m_scenario.GetText("workload.workspace")},
                          {"scratch", m_scratch},
                          {"isNamed", m_scenario.GetText("fabric.chaincodeName") != "none"},
-                         {"epoch", DEFAULT_EPOCH},
+                         {"epoch", m_settings.epoch},
                          {"workers", m_settings.workers},
                          {"channels", m_settings.channels},
                          {"namedChannels", m_names.channels},

@@ -10,6 +10,7 @@
 #include "ns3/guest-http-channel.h"
 #include "ns3/guest-listener.h"
 #include "ns3/inet-socket-address.h"
+#include "ns3/integer.h"
 #include "ns3/ledger-part.h"
 #include "ns3/names.h"
 #include "ns3/pem-encoding.h"
@@ -20,6 +21,8 @@
 #include "ns3/strand.h"
 #include "ns3/string.h"
 #include "ns3/tls-message-channel.h"
+#include "ns3/trace-handlers.h"
+#include "ns3/uinteger.h"
 
 #include <algorithm>
 #include <set>
@@ -70,6 +73,10 @@ class GuestLedgerPart : public SimulationPart
         {
             IssueUsers(organization);
         }
+        m_ledger.GetRecorder().WatchGuests([this](const FabricIdentity& creator) {
+            return m_users.count(creator.Serialize().ToString()) > 0 ||
+                   m_enrolled.count({creator.GetMspId(), creator.GetCommonName()}) > 0;
+        });
         // The TLS handshakes of a recording succeed only with the certificates that it was made
         // with, and each certificate that is issued changes all later ones.
         const auto& scenario = m_network.scenario;
@@ -210,6 +217,18 @@ class GuestLedgerPart : public SimulationPart
         // Simulated time begins on a fixed date, after which a year may have passed in reality.
         const auto server =
             CreateObjectWithAttributes<FabricCaServer>("Expiry", TimeValue(Days(3650)));
+        server->SetAttribute("Epoch", IntegerValue(m_fabric.GetEpoch()));
+        server->TraceConnectWithoutContext(
+            "Answered",
+            MakeSink<const std::string&, uint32_t, const std::string&>(
+                [this, msp = organization->GetMspId()](const std::string& id,
+                                                       uint32_t status,
+                                                       const std::string& /* reason */) {
+                    if (status == 201) // Created
+                    {
+                        m_enrolled.emplace(msp, id);
+                    }
+                }));
         server->SetEnvironment(environment);
         server->SetOrganization(organization);
         // test-network/organizations/fabric-ca: fabric-ca-server-config.yaml and registerEnroll.sh
@@ -320,6 +339,7 @@ class GuestLedgerPart : public SimulationPart
             const auto user = number == 0
                                   ? consortium.Issue(spec.name, name, FabricRole::ADMIN, crypto)
                                   : consortium.IssueUser(spec.name, number, crypto);
+            m_users.insert(user->GetIdentity().Serialize().ToString());
             const auto folder =
                 GetFolder(spec.name) + "users/" + user->GetIdentity().GetCommonName();
             files[folder + "/msp/signcerts/cert.pem"] =
@@ -369,6 +389,7 @@ class GuestLedgerPart : public SimulationPart
                                           server.machine,
                                           m_stream);
         m_stream += Crypto::STREAMS;
+        tls->SetAttribute("Epoch", UintegerValue(m_fabric.GetEpoch()));
         tls->SetAttribute("HandshakeTimeout", TimeValue(Seconds(5))); // as for simulated clients
         tls->SetStrand(CreateObject<Strand>(server.records));
         tls->SetCredentials(m_fabric.GetConsortium().IssueTls(server.organization,
@@ -400,6 +421,8 @@ class GuestLedgerPart : public SimulationPart
     int64_t m_stream{0}; //!< the next random stream that is free
     std::vector<Ptr<GuestListener>> m_listeners;
     std::vector<Ptr<FabricCaServer>> m_authorities;
+    std::set<std::string> m_users; //!< the serialized identities whose keys real programs get
+    std::set<std::pair<std::string, std::string>> m_enrolled; //!< MSPs and IDs, at m_authorities
 };
 
 const Section GUEST_LEDGER_SECTION("guestLedger");

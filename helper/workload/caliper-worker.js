@@ -456,6 +456,8 @@
     let batchCount = 0;
 
     class Connector extends EventEmitter {
+        bcType = 'fabric';
+        get workerIndex() { return setup.worker; }
         getType() { return 'fabric'; }
         getWorkerIndex() { return setup.worker; }
 

@@ -17,8 +17,8 @@ namespace iotledger
 std::string
 FormatTimestamp(Time time)
 {
-    const int64_t nanoseconds = time.GetNanoSeconds();
-    const std::time_t seconds = DEFAULT_EPOCH + nanoseconds / 1'000'000'000;
+    const int64_t nanoseconds = DEFAULT_EPOCH * 1'000'000'000 + time.GetNanoSeconds();
+    const std::time_t seconds = nanoseconds / 1'000'000'000;
     std::tm utc{};
     gmtime_r(&seconds, &utc);
     char text[80];

@@ -134,6 +134,14 @@ def test_clocks_and_timers_are_simulated_and_each_worker_keeps_its_own_globals(t
         assert since.total_seconds() == pytest.approx(time, abs=2e-3)
 
 
+def test_a_module_sees_the_start_date_and_the_fields_of_calipers_connector(tmp_path):
+    initialize = "say([this.sutAdapter.bcType, this.sutAdapter.workerIndex, new Date().toISOString().slice(0, 10)]);"
+    _, said = run(tmp_path, scenario(tmp_path, initialize=initialize, workers=2,
+                                     fabric={**LEDGER, "startDate": "2040-05-06"}))
+
+    assert [own[2] for own in said] == [["fabric", worker, "2040-05-06"] for worker in (0, 1)]
+
+
 def test_random_numbers_follow_from_seed_run_and_worker(tmp_path):
     written = scenario(tmp_path, workers=2, initialize="""const crypto = require('crypto');
         say([Math.random(), crypto.randomUUID(), crypto.randomBytes(8).toString('hex'), crypto.randomInt(1e9),

@@ -16,6 +16,7 @@ from pathlib import Path
 import iotledger as il
 import pytest
 from iotledger._find import limit_cost
+from iotledger._subjects import chaincode_times
 
 FAKE = Path(__file__).with_name("fake_chaincode.py")
 PROGRAM = [sys.executable, "-m", "iotledger"]
@@ -115,7 +116,8 @@ def test_a_request_after_the_end_of_its_call_is_refused_and_warned_of(calls, sha
     result = il.run(scenario)
 
     assert set(result.transactions["code"]) == {"VALID"}
-    assert any("PUT_STATE after its function had returned" in line for line in result.manifest["warnings"])
+    assert sum('PUT_STATE for the key "key" after its function late had returned' in line
+               for line in result.manifest["warnings"]) == 1
     assert "no ledger context" in min((result.folder / "logs").glob("*.log")).read_text()
 
 
@@ -424,3 +426,19 @@ def test_a_sweep_builds_once_repeats_its_runs_after_an_edit_and_keeps_a_copy(tmp
     assert "Chaincode: CPU time per call" in (tmp_path / "again" / "report.html").read_text()
     for table in ("transactions.csv", "summary.csv"):
         assert (tmp_path / "again" / table).read_bytes() == (moved / table).read_bytes()
+
+
+def test_the_table_of_cpu_times_begins_with_the_slowest_function_however_seldom_it_is_called(tmp_path):
+    (tmp_path / "logs").mkdir()
+    (tmp_path / "logs" / "functions.json").write_text(json.dumps([
+        {"chaincode": "cc", "function": f"f{number}", "calls": 100 - number, "simulatedCpuSeconds": 1e-3,
+         "cpuSeconds": number * 1e-3, "medianCpuSeconds": 1e-3, "wallSeconds": 1} for number in range(1, 13)]))
+
+    assert [row[1] for row in chaincode_times.table_of(tmp_path).rows] == [f"f{own}" for own in range(12, 0, -1)]
+
+
+def test_a_service_without_a_name_is_not_called_chaincode_twice():
+    with socket.socket() as reserved:  # which does not listen
+        reserved.bind(("127.0.0.1", 0))
+        with pytest.raises(Exception, match=r"(?<!chaincode )chaincode at 127.0.0.1:\d+, at its start"):
+            il.run(load("who", chaincode=f"127.0.0.1:{reserved.getsockname()[1]}"))

@@ -3,6 +3,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The answer of a run whose contract fails leads with the failures, and names their causes."""
 
+import os
+import re
+
 import iotledger as il
 import pytest
 from iotledger import cli
@@ -18,8 +21,30 @@ class Fleet:
     def store(self, state, key):
         state[key] = 1
 
+    def recount(self, state):
+        state["depot"] = int(state.get("depot", 0)) + 1
 
-def run(tmp_path, *functions, **keys):
+    def hide(self, state):
+        state.collection("prices")["a"] = 1
+
+    def invent(self, state):
+        state[os.urandom(4).hex()] = 1
+
+    def roll(self, state):
+        state["die"] = os.urandom(4).hex()
+
+    toss = draw = spin = roll
+
+    def refuse(self, state):
+        raise il.Refused("no")
+
+    def idle(self, state):
+        state["idle"] = 1
+
+    rest = wait = stay = idle
+
+
+def run(tmp_path, *functions, calls=10, **keys):
     rate = {"type": "fixed-rate", "opts": {"tps": 100}}
     return il.run({
         "network": {"fidelity": "message"}, "fabric": {"chaincode": Fleet, "BatchTimeout": "200ms"}, **keys,
@@ -27,7 +52,8 @@ def run(tmp_path, *functions, **keys):
             "clients": 2,
             "operations": {name: {"function": name, "arguments": ["${index}"] * (name == "store")}
                            for name in functions},
-            "rounds": [{"label": name, "operation": name, "txNumber": 10, "rateControl": rate} for name in functions]},
+            "rounds": [{"label": name, "operation": name, "txNumber": calls, "rateControl": rate}
+                       for name in functions]},
     }, out=tmp_path / "out")
 
 
@@ -57,3 +83,39 @@ def test_a_sound_contract_gets_no_note(tmp_path):
 
 def test_keys_can_be_abbreviated_in_a_scenario_with_collections():
     assert cli.main(["check", "fabric-private-data", "--set", "stateDatabase=CouchDB"]) == 0
+
+
+def test_the_terminal_keeps_all_findings_of_a_contract_with_many_functions(tmp_path):
+    failing = ["count", "recount", "invent", "roll", "toss", "draw", "spin", "hide", "search", "refuse"]
+    result = run(tmp_path, "idle", "rest", *failing, "wait", "stay", "store")
+
+    text, notes = str(result.answer), "\n".join(result.answer.warnings)
+    assert [name for name in failing if not re.search(rf"(?m)^{name} +\d", text)] == []
+    shown, rest = re.search(r"failed: +(\d+) .*; (\d+) more in the report", text).groups()
+    assert int(shown) + int(rest) == (result.transactions["code"] != "VALID").sum()
+    assert all(f'"{name}"' in notes for name in ("fleet", "depot", "invent", "roll", "toss", "draw", "spin"))
+    assert all(re.search(rf"calls of .*{name}", notes) for name in ("hide", "search", "refuse"))
+
+
+def test_a_note_names_a_random_key_once_and_the_key_for_missing_collections(tmp_path):
+    result = run(tmp_path, "invent", "hide")
+
+    notes = "\n".join(result.answer.warnings)
+    assert max(notes.count(key) for key in result.disagreements["key"]) == 1
+    assert re.search(r"prices could not be found.*fabric.collections", notes) and "built-in" not in notes
+    assert [line.partition(";")[0] for line in result.answer.failures] == [
+        "10 transactions of hide: ABORTED, chaincode error", "10 transactions of invent: ABORTED, not deterministic"]
+
+
+def test_an_abort_by_different_block_heights_is_not_blamed_on_the_contract(tmp_path):
+    slow = {"fidelity": "message", "links": [{"nodes": "*.org2", "delay": "20ms"}]}
+    result = run(tmp_path, "count", calls=40, network=slow, **{"fabric.BatchSize.MaxMessageCount": 1})
+
+    assert set(result.disagreements["cause"]) == {"block-height"}
+    assert any("ABORTED, endorsers at different block heights" in line for line in result.answer.failures)
+
+
+def test_a_function_that_the_default_chaincode_lacks_leads_to_the_option(tmp_path):
+    assert any("built-in" in own and "add --chaincode" in own
+               for own in run(tmp_path, "count", fabric={}).answer.warnings)
+    assert not any("built-in" in own for own in run(tmp_path / "own", "absent").answer.warnings)

@@ -6,13 +6,18 @@
 import hashlib
 import json
 import os
+import re
 import shutil
 import socket
 import subprocess
+import textwrap
 from pathlib import Path
 
 import iotledger as il
 import pytest
+from iotledger import cli
+from iotledger._subjects import chaincode_times
+from test_doc_commands import commands_in
 
 ROOT = Path(__file__).resolve().parents[2]
 MODULES = ROOT / "build" / "chaincode" / "node_modules"
@@ -151,7 +156,20 @@ def test_writes_that_are_not_awaited_do_not_reach_the_next_endorser_of_a_shared_
     ends, result = run(examples / "key-value", calls, chaincodeProcess="shared")
 
     assert all(ends) and [own.value for own in ends[-2:]] == ["written", "0 0"]
-    assert any("is an await missing?" in line for line in result.manifest["warnings"])
+    late, = (line for line in result.manifest["warnings"] if "is an await missing?" in line)  # not one for each key
+    assert 'for the key "b" after its function Forget had' in late
+
+
+@needs_node
+def test_an_unhandled_rejection_is_warned_of_with_its_reason_and_its_log(examples):
+    source = examples / "meters" / "index.js"
+    source.write_text(source.read_text().replace("async Total(ctx) {", "async Total(ctx) { Promise.reject('lost');"))
+    ends, result = run(examples / "meters", [("Total",), ("Total",)], organizations=1)
+
+    warning, = result.manifest["warnings"]
+    assert all(ends) and "unhandled promise rejection (lost); see logs/cc.peer1.org1.log" in warning
+    assert "lost" in (result.folder / "logs/cc.peer1.org1.log").read_text()
+    assert next(chaincode_times.show(result.folder)).tables[0].rows == [[warning]]  # of the report
 
 
 @needs_node
@@ -199,6 +217,24 @@ def test_the_meters_show_their_hot_key_and_their_clock(examples):
     assert succeeded["hot-key"] == len(set(rows[rows["round"] == "hot-key"]["block"].dropna()))  # one in each block
     assert set(result.conflicts["key"]) == {"total"}
     assert succeeded.get("clock", 0) < 100  # two calls may fall into the same millisecond
+
+
+@needs_node
+def test_the_commands_of_the_page_work_in_turn_with_its_one_scenario(examples, tmp_path, monkeypatch, capsys):
+    page = (ROOT / "doc" / "chaincode.rst").read_text(encoding="utf-8")
+    scenario, = re.findall(r"code-block:: yaml\n\n((?:   .*\n)+)", page)
+    (tmp_path / "contract.yaml").write_text(textwrap.dedent(scenario).replace("examples/chaincode/", "examples/"))
+    monkeypatch.chdir(tmp_path)
+    first, second, search, crash = commands_in(page)
+    said = []
+    for arguments in (first, second, [*search, "--as-written", "--tries", "1"], crash):  # a search takes minutes
+        assert cli.main(arguments) == 0, capsys.readouterr()
+        said.append(" ".join(capsys.readouterr().out.split()))
+
+    assert "failed: nothing" in said[0] and 'are on "total"' in said[1] and "tps" in said[2]
+    codes = il.Result(tmp_path / "results" / "second").transactions["code"]
+    assert (codes != "VALID").mean() == pytest.approx(0.9, abs=0.02)
+    assert re.search(r"failed: \d+ transactions of load: UNAVAILABLE", said[3])
 
 
 @pytest.mark.skipif(not shutil.which("go"), reason="needs Go")

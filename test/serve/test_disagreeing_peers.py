@@ -34,3 +34,4 @@ def test_function_and_key_of_a_real_applications_transaction_are_named(tmp_path)
     assert [row[column] for column in ("transaction", "function", "key", "cause", "client")] == [
         done.stdout.strip(), "stamp", "door", "chaincode", ""]
     assert '"stamp" of Clock is not deterministic' in served.stdout
+    assert "1 proposal of real programs: endorsers disagreed" in served.stdout

@@ -13,7 +13,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from served import PROGRAM, Served, needs_node
+from served import NODE, PROGRAM, Served, needs_node
 from test_fabric_programs import CHAINCODE, node
 
 LEDGER = "fabric: { chaincode: 'own:Counter', chaincodeName: counter, BatchTimeout: 100ms, orderers: 2,\n" \
@@ -93,14 +93,45 @@ def test_authority_refuses_bad_requests_and_goes_on(tmp_path):
         served.stop()
 
 
-def serve_test_network(folder, scenario, *arguments):
-    """Serves into `out`, in a network namespace, where the test network's ports are free."""
+def serve_test_network(folder, scenario, *arguments, application=""):
+    """Serves into `out`, in a network namespace, where the test network's ports are free.
+
+    @param application JavaScript, after which the run ends @return what that has printed
+    """
     alone = ["unshare", "--net", "--map-root-user", "sh", "-c", 'ip link set lo up && exec "$@"', "sh"]
     if subprocess.run([*alone, "true"], capture_output=True).returncode != 0:
         pytest.skip("no network namespace can be made here")
     (folder / "s.yaml").write_text("network: { transport: tcp, fidelity: message }\n" + scenario)
-    subprocess.run([*alone, *PROGRAM, "serve", "s.yaml", "--test-network", "--out", "out", *arguments],
-                   cwd=folder, capture_output=True, check=True)
+    (folder / "app.js").write_text(application)
+    beside = ["sh", "-c", '"$@" | { read -r line; node app.js >app.txt; kill -TERM "$(cat pid)"; cat; }', "sh",
+              "sh", "-c", 'echo $$ >pid; exec "$@"', "sh"] if application else []
+    subprocess.run([*alone, *beside, *PROGRAM, "serve", "s.yaml", "--test-network", "--out", "out", *arguments],
+                   cwd=folder, capture_output=True, check=True, env=NODE, timeout=200)
+    return (folder / "app.txt").read_text() if application else ""
+
+
+@needs_node
+def test_older_sdk_finds_the_nodes_by_their_names_in_the_test_network(tmp_path):
+    scenario = "fabric: { organizations: 2, orderers: 1, BatchTimeout: 100ms }\n"
+    seen = serve_test_network(tmp_path, scenario, application="""
+const { Gateway, Wallets } = require('fabric-network-2');
+(async () => {
+    const wallet = await Wallets.newFileSystemWallet('out/connect/wallet/org1');
+    for (const enabled of [true, false]) {
+        const gateway = new Gateway();
+        await gateway.connect(require('./out/connect/peerOrganizations/org1.example.com/connection-org1.json'),
+                              { wallet, identity: 'User1', discovery: { enabled, asLocalhost: true } });
+        const network = await gateway.getNetwork('mychannel');
+        await network.getContract('asset-transfer-basic')
+            .submitTransaction('CreateAsset', `a${enabled}`, 'red', 1, 'Ada', 1);
+        const channel = network.getChannel();
+        console.log([...channel.getEndorsers('Org1MSP'), ...channel.getEndorsers('Org2MSP'), ...channel.getCommitters()]
+            .map((node) => node.name).join(' '));
+    }
+})().catch(console.log).finally(process.exit);
+""")
+
+    assert seen.splitlines() == ["peer0.org1.example.com:7051 peer0.org2.example.com:9051 orderer.example.com:7050"] * 2
 
 
 def test_option_opens_the_ports_of_the_test_network_with_its_files(tmp_path):

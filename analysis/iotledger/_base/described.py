@@ -303,7 +303,11 @@ TABLES: dict[str, dict[str, Any]] = {
         },
     },
     "conflicts": {
-        "row": "One row per read conflict that was reported to a client. A retried transaction can have several rows.",
+        "row": (
+            "One row per read conflict that was reported to a client. A retried transaction can have several "
+            "rows. A real program's conflict is recorded at its first commit: its round is guests, id is its "
+            "index in the block, client is the common name in its creator's certificate, and operation is its "
+            "function."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -1198,6 +1202,15 @@ EVENTS: dict[str, dict[str, Any]] = {
             "The simulation stopped waiting for something, because a timeout expired or a limit was reached. The "
             "column detail says what the simulation was waiting for."),
         "fields": {},
+    },
+    "guest-invalid": {
+        "meaning": (
+            "A transaction of a real program was committed as invalid. The column node names the first peer that "
+            "committed it, and detail names its function and its creator."),
+        "fields": {
+            "channel": "The channel.",
+            "code": "The TxValidationCode.",
+        },
     },
     "halted": {
         "meaning": (

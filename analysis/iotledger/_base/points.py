@@ -99,8 +99,13 @@ def cells(points: Sequence[Point]) -> dict[int, dict[str, str]]:
 
 
 def yaml_value(text: str) -> Any:
-    """What a text in YAML says. PyYAML's loader in C, where it has one, is ten times faster."""
-    return yaml.load(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader))
+    """What a text in YAML says. A date stays a text, as in a scenario and in JSON."""
+    return yaml.load(text, _Loader)
+
+
+# PyYAML's loader in C, where it has one, is ten times faster.
+_Loader: Any = type("_Loader", (getattr(yaml, "CSafeLoader", yaml.SafeLoader),), {})
+_Loader.add_constructor("tag:yaml.org,2002:timestamp", _Loader.construct_yaml_str)
 
 
 def yaml_text(value: Any) -> str:

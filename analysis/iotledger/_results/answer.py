@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import math
+import re
 import weakref
 from dataclasses import dataclass, field
 from typing import Any, Mapping, Sequence
@@ -15,7 +16,7 @@ import pandas as pd
 from .._base.points import ASKING
 from .._base.text import listed, noun, percent
 from .._figures.report_page import Table
-from .._subjects import failures, load
+from .._subjects import failures, load, transactions
 from .._subjects.tables import Tables
 from . import answer_sentences, answer_table, conditions, gate, terminal
 from .answer_figures import Figure, Reader
@@ -71,6 +72,8 @@ class Answer:
     """Runs of each point."""
     unfinished: str = ""
     """How many runs had finished, if not all had."""
+    failure_counts: Sequence[int] = field(default=(), repr=False)
+    """How often each kind of failure occurred, also those that `failures` leaves out. Empty for a sweep."""
 
     @property
     def failed(self) -> list[int]:
@@ -141,7 +144,7 @@ def _make(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) ->
     warnings = [*[f"Only {tables.unfinished}. The results cover only the finished runs."] * bool(tables.unfinished),
                 *(f"answer: this result has no '{text}'" for text, own in named.items() if not own),
                 *dict.fromkeys(f"require: {own.error}" for every in checks.values() for own in every if own.error),
-                *_worst_flows(checks),
+                *_worst_flows(checks), *transactions.tell_of_default_chaincode(tables, scenario),
                 *(line for subject in tables.subjects for line in subject.warnings(tables))]
     asked = {*(own.label for own in figures), *(conditions.parse_term(text).quantity for text in named)}
     if conditions.ATTACKS in asked and reader.unjudged:
@@ -161,7 +164,7 @@ def _make(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) ->
         [*warnings, *filter(None, [tables.tell_shares()])], checks,
         answer_table.of_checks(checks, tables) if checks else None,
         {point.number: dict(point.values) for point in tables.points}, max(map(len, runs.numbers.values())),
-        tables.unfinished)
+        tables.unfinished, [own[0] for own in reader.failures if len(tables.points) == 1])
 
 
 def _worst_flows(checks: Mapping[int, Sequence[gate.Check]]) -> list[str]:
@@ -212,5 +215,8 @@ def _failures(reader: Reader, places: Places, tables: Tables) -> list[str]:
         more = f"; also at {len(others)} more {noun(len(others), 'points')}" * bool(others)
         place = places.one(point)
         whom = failures.name_all(nodes, failures.organizations_of(tables, point))
-        lines.append(f"{count:,} {kind}: {how}{place and f' ({place}{more})'}{whom and terminal.AFFECTED}{whom}")
+        why = failures.explain(tables, point, kind, how)
+        what = re.sub(r"^\w+(?= of |$)", lambda nouns: noun(count, nouns[0]), kind)
+        lines.append(f"{count:,} {what}: {how}{why and ', '}{why}{place and f' ({place}{more})'}"
+                     f"{whom and terminal.AFFECTED}{whom}")
     return lines

@@ -18,6 +18,7 @@ if TYPE_CHECKING:
 
 LINES = 22  # without the three of results, report and time
 FEWEST_ROWS = 6  # that a table keeps, however much else there is to say
+MOST_FAILING = 15  # rows of flows with failures that it keeps likewise
 MOST_VERDICTS = 20  # rows of the requirement's table
 MOST_FAILURES = 3
 MOST_LETTERS = 150  # of a failure: two lines
@@ -52,7 +53,8 @@ def _bottom(answer: Answer, most: int, is_clipped: bool = False) -> list[str]:
     """@param most kinds of failures @param is_clipped whether each has only one line"""
     said = _wrap(answer.bottleneck, "bottleneck:") if answer.bottleneck else []
     for place, line in enumerate(answer.failures[:most] or ["nothing"], 1):
-        more = "; more in the report" * (place == most < len(answer.failures))
+        rest = sum(answer.failure_counts[place:])
+        more = f"; {f'{rest:,} ' * bool(rest)}more in the report" * (place == most < len(answer.failures))
         room = WIDTH - INDENT - len(more)
         line = line if len(line) <= room else line.partition(AFFECTED)[0]
         said += _wrap(shortened(line, room if is_clipped else MOST_LETTERS) + more, "failed:" if place == 1 else " ")
@@ -75,7 +77,7 @@ def _requirement(answer: Answer) -> list[str]:
 def _table(answer: Answer, table: Table, room: int | None = None, rest: str = "") -> list[str]:
     """The first columns of a table, as many as fit, and a note. @param rest what else only the report has
 
-    @param room lines at most; the rows that are shown then reach from the first to the last
+    @param room lines at most; the rows that are shown then reach from the first to the last, or are those that failed
     """
     if not answer.figures:
         return []
@@ -84,12 +86,24 @@ def _table(answer: Answer, table: Table, room: int | None = None, rest: str = ""
         columns -= 1
     head, rows = _draw(table, columns)
     count = len(rows) if room is None else min(max(room - len(head) - 1, FEWEST_ROWS), len(rows))
+    failing = _failing_rows(answer, table)[:MOST_FAILING]
+    count = max(count, len(failing))
+    shown = (sorted(list(dict.fromkeys([*failing, *range(len(rows))]))[:count]) if failing
+             else [round(place * (len(rows) - 1) / max(count - 1, 1)) for place in range(count)])
     left_out = [f"{number} more {noun(number, nouns)}" for number, nouns in (
         (len(rows) - count, "rows"), (len(table.head) - columns, "columns")) if number] + [rest] * bool(rest)
-    rows = [rows[round(place * (len(rows) - 1) / max(count - 1, 1))] for place in range(count)]
+    rows = [rows[place] for place in shown]
     notes = [f"{answer.repetitions} runs{' each' * (len(answer.points) > 1)}"] * (answer.repetitions > 1)
     notes += ["±: 95 % confidence interval"] * any(" ± " in row for row in rows)
     return [*head, *rows, *_note([*notes, *[f"{listed(left_out)} in the report"] * bool(left_out)])]
+
+
+def _failing_rows(answer: Answer, table: Table) -> list[int]:
+    """The places of the rows that are of flows with failures, the highest share first; none in a sweep."""
+    shares = {own.subject: max(own.values.values(), default=0.0) for own in answer.figures
+              if own.measure in ("loss", "failure rate") and len(answer.points) == 1}
+    failing = {place: share for place, row in enumerate(table.rows) if (share := shares.get(row[0]))}
+    return sorted(failing, key=lambda place: -failing[place])
 
 
 def _grid(answer: Answer) -> list[str]:

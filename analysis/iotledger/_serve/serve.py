@@ -41,7 +41,8 @@ TEST_NETWORK = {"fabric": {"org1.example.com": 7051, "org2.example.com": 9051, "
                 "ca": {"org1.example.com": 7054, "org2.example.com": 8054, "org3.example.com": 11054}}
 # Events that are shown as they happen.
 SHOWN = ("crash", "restart", "link-down", "link-down-ended", "malformed", "refused", "lag-exceeded", "memory-limit",
-         "connection-limit", "partition", "partition-ended", "freeze", "freeze-ended", "degrade", "degrade-ended")
+         "connection-limit", "partition", "partition-ended", "freeze", "freeze-ended", "degrade", "degrade-ended",
+         "guest-invalid")
 MOST_SHOWN = 100
 
 
@@ -149,7 +150,8 @@ def serve(point: _core.Scenario, wishes: Wishes, out: Path, replace: bool, trace
             if is_new:
                 shutil.rmtree(out)  # nothing has come in yet
             raise
-        serve_files.write(out / serve_files.FOLDER, [port for port, _ in opened], ports.credentials())
+        serve_files.write(out / serve_files.FOLDER, [port for port, _ in opened], ports.credentials(),
+                          wishes.is_test_network)
         sockets = Sockets(ports, [listener for _, listener in opened], wishes.broker,
                           int(point.get("serve.maxConnections")))
         with contextlib.closing(sockets):

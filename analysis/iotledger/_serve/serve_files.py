@@ -19,13 +19,13 @@ LOCAL_HOSTS = {LOOPBACK: "localhost", "0.0.0.0": "localhost", "::": "::1"}
 Port = Mapping[str, str]  # as `_core.Ports.describe` has it, with its `address`
 
 
-def write(folder: Path, ports: Sequence[Port], credentials: Mapping[str, str]) -> None:
+def write(folder: Path, ports: Sequence[Port], credentials: Mapping[str, str], is_test_network: bool = False) -> None:
     """Writes all files, ports.json last. @param credentials texts by relative path"""
     files = dict(credentials)
     peers = [port for port in ports if port["protocol"] == "fabric"]
     organizations = {port["organization"]: port for port in reversed(peers)}
     for name, first in organizations.items():
-        profile = _json(_connection_profile(name, ports, credentials))
+        profile = _json(_connection_profile(name, ports, credentials, is_test_network))
         files[_profile_path(first)] = files[_profile_path(first).removesuffix("json") + "yaml"] = profile
         files |= _wallet(first, credentials)
     for authority in _first_ports(ports, "ca").values():
@@ -60,23 +60,37 @@ def _first_ports(ports: Sequence[Port], protocol: str) -> dict[str, Port]:
     return first
 
 
-def _connection_profile(name: str, ports: Sequence[Port], credentials: Mapping[str, str]) -> dict[str, Any]:
-    """Fabric's common connection profile for the clients of an organisation. It suffices without discovery."""
+def _connection_profile(name: str, ports: Sequence[Port], credentials: Mapping[str, str],
+                        is_test_network: bool) -> dict[str, Any]:
+    """Fabric's common connection profile for the clients of an organisation. It suffices without discovery.
+
+    @param is_test_network whether the nodes of channels get the names of discovery, NAME:PORT. The test network's
+        profile lists no channels, so its applications know only these names.
+    """
+    def discovered(port: Port) -> str:
+        return f"{port['name']}:{Address.parse(port['address']).port}"
+
     peers, orderers, authorities = (_first_ports(ports, protocol) for protocol in ("fabric", "orderer", "ca"))
+    aliases = {peer["name"]: peer for peer in peers.values() if peer["organization"] == name}  # with its peer0
+    if is_test_network:
+        peers = {discovered(peer): peer for peer in peers.values()}
+    orderers = {discovered(port) if is_test_network else port["name"]: port for port in orderers.values()}
     organizations: dict[str, Any] = {}
     channels: dict[str, Any] = {}
     for host, peer in peers.items():
         organizations.setdefault(peer["organization"], {"mspid": peer["msp"], "peers": []})["peers"].append(host)
         for channel in peer["channels"].split():
-            channels.setdefault(channel, {"orderers": [port["name"] for port in orderers.values()], "peers": {}})
+            channels.setdefault(channel, {"orderers": list(orderers), "peers": {}})
             channels[channel]["peers"][host] = {}
     for host, authority in authorities.items():
         organizations[authority["organization"]]["certificateAuthorities"] = [host]
-    aliases = {peer["name"]: peer for peer in peers.values() if peer["organization"] == name}  # with its peer0
+    if is_test_network:  # its peer0 comes first, as there; the SDK needs the other name's MSP too
+        first, *others = organizations[name]["peers"]
+        organizations[name]["peers"] = [next(iter(aliases)), *others, first]
     return {"name": f"iot-ledger-{name}", "version": "1.0.0", "client": {"organization": name},
             "organizations": organizations, "channels": channels,
             "peers": {host: _node(host, peer, credentials) for host, peer in (peers | aliases).items()},
-            "orderers": {port["name"]: _node(port["name"], port, credentials) for port in orderers.values()},
+            "orderers": {host: _node(host, port, credentials) for host, port in orderers.items()},
             "certificateAuthorities": {host: _authority(port, credentials) for host, port in authorities.items()}}
 
 
@@ -93,7 +107,8 @@ def _tls_root(port: Port, credentials: Mapping[str, str]) -> str:
     return credentials[f"{kind}Organizations/{port['domain']}/tlsca/tlsca.{port['domain']}-cert.pem"]
 
 
-def _node(host: str, port: Port, credentials: Mapping[str, str]) -> dict[str, Any]:
+def _node(name: str, port: Port, credentials: Mapping[str, str]) -> dict[str, Any]:
+    host = name.partition(":")[0]
     if port["tls"] != "true":
         return {"url": _url("grpc", port)}
     return {"url": _url("grpc", port), "tlsCACerts": {"pem": _tls_root(port, credentials)},

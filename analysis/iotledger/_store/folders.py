@@ -17,7 +17,7 @@ from typing import Any, Mapping, Sequence
 
 import yaml
 
-from .._base.points import ASKING_LINES, yaml_text
+from .._base.points import ASKING_LINES, yaml_text, yaml_value
 from .._base.traces import Traces
 from . import manifest, relocation, stored, trace_files
 from .inputs import RECORDING, Inputs
@@ -127,7 +127,7 @@ def _facts_of(folder: Path) -> dict[str, Any] | None:
 def _scenario_in(folder: Path) -> dict[str, Any]:
     """The resolved scenario that stands in a sweep's folder."""
     try:
-        scenario = yaml.safe_load((folder / "scenario.yaml").read_text(encoding="utf-8"))
+        scenario = yaml_value((folder / "scenario.yaml").read_text(encoding="utf-8"))
     except (OSError, ValueError, yaml.YAMLError):
         return {}
     return json.loads(json.dumps(scenario)) if isinstance(scenario, dict) else {}

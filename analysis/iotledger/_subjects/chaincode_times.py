@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import contextlib
 import json
+import re
 from collections import defaultdict
 from pathlib import Path
 from typing import Any, Iterator
@@ -22,10 +23,11 @@ TITLE = "Chaincode: CPU time per call"
 TIMES = {"simulatedCpuSeconds": "simulated", "cpuSeconds": "real, mean", "medianCpuSeconds": "real, median"}
 WALL = {"wallSeconds": "real, elapsed"}  # shown if a process is not ours, so that its CPU time is unknown
 MOST_PRINTED = 10  # rows
+WARNING = re.compile(r"chaincode( \S+)?: ")  # how a run's warning of a real chaincode begins
 
 
 def table_of(folder: Path) -> Table | None:
-    """A row for each function in the results of a run or a sweep, the most called first; none without any."""
+    """A row for each function in the results of a run or a sweep, the slowest first; none without any."""
     runs: defaultdict[tuple[str, str], list[dict[str, Any]]] = defaultdict(list)
     for path in (folder / FILE, *sorted(folder.glob(f"[0-9]*/run*/{FILE}"))):
         with contextlib.suppress(OSError, ValueError):  # people delete logs
@@ -36,8 +38,10 @@ def table_of(folder: Path) -> Table | None:
     times = TIMES | (WALL if any(row["cpuSeconds"] is None for rows in runs.values() for row in rows) else {})
     calls: dict[tuple[str, str], int] = {
         names: sum(row["calls"] for row in rows) for names, rows in runs.items()}
-    cells = [[*map(_plain, names), f"{calls[names]:,}", *(_mean(runs[names], time) for time in times)]
-             for names in sorted(runs, key=lambda names: -calls[names])]
+    means = {names: {time: _mean(rows, time) for time in (*TIMES, *WALL)} for names, rows in runs.items()}
+    order = sorted(runs, key=lambda names: means[names]["cpuSeconds"] or means[names]["wallSeconds"] or 0, reverse=True)
+    cells = [[*map(_plain, names), f"{calls[names]:,}",
+              *("" if (mean := means[names][time]) is None else human(mean, "s") for time in times)] for names in order]
     return Table(["chaincode", "function", "calls", *times.values()], cells, text_columns=2)
 
 
@@ -45,23 +49,33 @@ def _plain(name: str) -> str:
     return shortened("".join(letter if letter.isprintable() else " " for letter in name), 60)
 
 
-def _mean(rows: list[dict[str, Any]], time: str) -> str:
+def _mean(rows: list[dict[str, Any]], time: str) -> float | None:
     known = [row for row in rows if row[time] is not None]
     calls = sum(row["calls"] for row in known)
-    return human(sum(row[time] * row["calls"] for row in known) / calls, "s") if calls else ""
+    return sum(row[time] * row["calls"] for row in known) / calls if calls else None
 
 
 def print_times(folder: Path) -> None:
     """Prints the table, if there is one."""
     if table := table_of(folder):
-        more = f" ({MOST_PRINTED} of {len(table.rows)} functions)" * (len(table.rows) > MOST_PRINTED)
+        more = f" (the slowest {MOST_PRINTED} of {len(table.rows)} functions)" * (len(table.rows) > MOST_PRINTED)
         print()
         print_table(TITLE + more, table.head, table.rows[:MOST_PRINTED], table.head[:table.text_columns])
 
 
+def _warnings(folder: Path) -> list[str]:
+    found: list[str] = []
+    for path in (folder / "manifest.json", *sorted(folder.glob("[0-9]*/run*/manifest.json"))):
+        with contextlib.suppress(OSError, ValueError):
+            found += filter(WARNING.match, json.loads(path.read_bytes()).get("warnings", []))
+    return list(dict.fromkeys(found))
+
+
 def show(folder: Path) -> Iterator[Section]:
-    """Its section of the report, if there is one."""
+    """Its sections of the report, if there is a table: what the runs warned of, and the table."""
     if table := table_of(folder):
+        if warnings := _warnings(folder):
+            yield Section("Chaincode: warnings", tables=[Table(["warning"], [[own] for own in warnings], 1)])
         yield Section(TITLE, "The simulated CPU time of a chaincode call comes from the cost profile (fabric.costs), "
                       "regardless of how much the chaincode really computes. The real time of a call was measured on "
                       "the machine that ran the simulation, and does not affect the results. If there are several "

@@ -22,6 +22,7 @@ FIRST, LAST = r"\x01", r"\xf4\x8f\xbf\xbf"  # as the table spells where all keys
 READ = ["channel", "collection", "code", "key", "range_end"]  # columns that say what was read
 MOST_KEYS = {"terminal": 1, "report": 10}  # that are named of a round at a point
 FEWEST_HOT = 2  # conflicts on a key that a note names
+MOST_HOT = 4  # rounds whose keys a note names
 MOST_PRINTED = 24  # rows in the terminal
 MOST_OPEN = 60  # rows of a table that is not folded away
 
@@ -32,15 +33,21 @@ class Conflicts(Subject):
     name = "conflicts"
 
     def warnings(self, tables: Tables) -> Iterator[str]:
-        """Names the key or range with the most conflicts, if it has at least half of its round's."""
+        """Names each round's key or range with the most conflicts, if it has at least half of them."""
         reads = list(_by_key(tables, 1)) if len(tables.conflicts) else []
         totals = tables.conflicts.groupby(["point", "round"]).size() if reads else {}
         hot = [(len(own), totals[point, label], label, read) for point, label, read, own in reads
                if len(own) >= max(FEWEST_HOT, totals[point, label] / 2) and own["key"].nunique() == 1]
-        if hot:
-            count, total, label, read = max(hot, key=lambda own: own[0])
+        hottest: dict[str, tuple[int, int, str]] = {}  # of each round, at any point
+        for count, total, label, read in sorted(hot, key=lambda own: -own[0]):
+            hottest.setdefault(clipped(label), (count, total, read))
+        if hottest:
+            (label, (count, total, read)), *others = hottest.items()
             where = " in one configuration" * (len(tables.points) > 1)
-            yield f"{count:,} of the {total:,} read conflicts of {clipped(label)}{where} are on {read}"
+            said = [f"{count:,} of the {total:,} read conflicts of {label}{where} are on {read}",
+                    *(f"of {name}, {own[0]:,} of {own[1]:,} on {own[2]}" for name, own in others[:MOST_HOT - 1])]
+            more = len(hottest) - len(said)
+            yield "; ".join(said) + f"; {more} more {noun(more, 'rounds')} in the report" * bool(more)
 
 
 def name_read(code: str, key: str, range_end: str) -> str:
@@ -103,15 +110,16 @@ def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
     rows = [[*tables.values[point], label, read, ", ".join(sorted(own["operation"].unique())),
              name_all(own["client"].unique(), {}), f"{len(own):,}", _within_block(own)]
             for point, label, read, own in _by_key(tables, MOST_KEYS["report"])]
-    words = [*tables.names, "round", "key or range", "operations", "clients"]
+    words, rounds = [*tables.names, "round", "key or range", "operations", "clients"], _of_rounds(tables)
     yield Section(
         "Conflicts", "A transaction has a read conflict if it reads a key, and another transaction changes that key "
         "before the first one commits. Each failed attempt of a transaction is counted once, under the first "
         "key or key range on which it conflicts. Counts are summed over all repetitions. If only some of a "
         "transaction's endorsers have committed the conflicting change, their endorsements differ. Such a transaction "
         "fails with ABORTED, and is counted under other failures instead of conflicts.",
-        tables=[_of_rounds(tables), Table([*words, "conflicts", "changed in the same block"], rows, len(words),
-                                          "By key", len(rows) > MOST_OPEN)])
+        tables=[*[rounds] * bool(rounds.rows),  # real programs have none
+                Table([*words, "conflicts", "changed in the same block"], rows, len(words), "By key",
+                      len(rows) > MOST_OPEN)])
 
 
 def print_keys(tables: Tables, _summary: pd.DataFrame) -> None:

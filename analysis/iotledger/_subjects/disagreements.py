@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Iterator
 
 import pandas as pd
 
-from .._base.text import clipped, noun, print_table
+from .._base.text import clipped, listed, noun, print_table
 from .._figures.report_page import Section, Table
 from .subject import Subject
 
@@ -25,7 +25,8 @@ DIFFERENCES = {"read-version": "version read", "range-results": "results of a ra
                "range-bounds": "bounds of a range", "event": "event", "response": "response",
                "chaincode-version": "chaincode version", "other": "encoding"}
 KIND = ["chaincode", "function", "difference"]  # columns that say which disagreements are alike
-MOST_WARNINGS = 3
+OF_KEYS = ("written-keys", "read-keys")  # differences whose values are keys
+MOST_WARNINGS, MOST_NAMED = 3, 12  # functions with a note each, and those that one more note names
 MOST_PRINTED = 24  # rows in the terminal
 MOST_SHOWN = 200  # rows in the report
 MOST_OPEN = 60  # rows of a table that is not folded away
@@ -39,15 +40,22 @@ class Disagreements(Subject):
     def warnings(self, tables: Tables) -> Iterator[str]:
         """Names the functions that are not deterministic, since a test with a single peer cannot find them."""
         rows = tables.disagreements
-        kinds = _by_kind(rows[rows["cause"] == "chaincode"])
-        for own in kinds[:MOST_WARNINGS]:
+        functions: dict[tuple[str, str], pd.DataFrame] = {}  # the most frequent kind of each
+        for own in _by_kind(rows[rows["cause"] == "chaincode"]):
+            functions.setdefault((own["chaincode"].iloc[0], own["function"].iloc[0]), own)
+        for own in list(functions.values())[:MOST_WARNINGS]:
             first, count = _example(own), _count(own)
-            key = _name_keys(own)
+            if first["difference"] in OF_KEYS or first["key"] == first["value"]:  # the values name the key
+                where = f' in {clipped(first["collection"])}' * bool(first["collection"])
+            else:
+                where = f" for {_name_keys(own)}" * bool(first["key"])
             yield (f'The function "{clipped(first["function"])}" of {first["chaincode"]} is not deterministic. In '
                    f'{count:,} {noun(count, "proposals")}, endorsers disagreed on the '
-                   f'{DIFFERENCES[first["difference"]]}{key and f" for {key}"}: {_tell_values(first)}.')
-        if more := len(kinds[MOST_WARNINGS:]):
-            yield f"disagreements.csv has {more:,} more {noun(more, 'cases')} of chaincode that is not deterministic."
+                   f'{DIFFERENCES[first["difference"]]}{where}: {_tell_values(first)}.')
+        if names := [f'"{clipped(function)}"' for _, function in list(functions)[MOST_WARNINGS:]]:
+            more = len(names[MOST_NAMED:])
+            yield (f"{listed([*names[:MOST_NAMED], *[f'{more:,} more'] * bool(more)])} "
+                   f"{'are' if names[1:] else 'is'} not deterministic either; see disagreements.csv.")
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
         """Prints a row for each function, cause and kind of difference; nothing if all endorsers agreed."""

@@ -24,7 +24,7 @@ import pandas as pd
 from .._base.points import yaml_value
 from .._base.text import noun
 from .._figures.report_page import Section, Table, sentence
-from . import balance
+from . import balance, guests
 from .outcomes import Activity
 from .subject import Subject
 
@@ -103,7 +103,7 @@ def _how(activity: Activity, ends: pd.DataFrame) -> list[str]:
 
 def kinds_of(tables: Tables) -> list[tuple[int, int, str, str, Any]]:
     """Each kind of failure at each point, the most frequent first: count, point, what failed, how, affected nodes."""
-    found = list(balance.failures(tables))
+    found = [*balance.failures(tables), *guests.failures(tables)]
     balanced = set(tables.balance[["point", "run", "group"]].itertuples(index=False, name=None))
     for told in (activity for activity in tables.activities if activity.succeeded):
         ends = told.counted(tables.whole(told.name).ends)
@@ -113,6 +113,12 @@ def kinds_of(tables: Tables) -> list[tuple[int, int, str, str, Any]]:
             for (point, how), own in bad.groupby(["point", pd.Series(_how(told, bad), bad.index, dtype=object)]):
                 found.append((int(own["count"].sum()), int(point), told.label(flow), how, own["whom"].unique()))
     return sorted(found, key=lambda row: (-row[0], *row[1:4]))
+
+
+def explain(tables: Tables, point: int, kind: str, how: str) -> str:
+    """`Activity.explain` for a row of `kinds_of`."""
+    return next((told.explain(tables, point, flow, how) for told in tables.activities if told.succeeded
+                 for flow, _ in told.flows(tables.whole(told.name).ends) if told.label(flow) == kind), "")
 
 
 def rows_of(tables: Tables, most: int) -> list[list[str]]:

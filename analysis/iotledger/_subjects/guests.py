@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Iterator
+from typing import TYPE_CHECKING, Any, Iterator
 
 import pandas as pd
 
@@ -17,6 +17,7 @@ if TYPE_CHECKING:
     from .tables import Tables
 
 TITLE = "real connections"
+INVALID = "guest-invalid"  # the event of a real program's transaction
 
 
 class Guests(Subject):
@@ -35,6 +36,17 @@ class Guests(Subject):
         if (table := _table(tables)).rows:
             yield Section(TITLE.capitalize(), "Real programs were connected to this simulation through iot-ledger "
                           "serve. The table summarizes their connections.", tables=[table])
+
+
+def failures(tables: Tables) -> Iterator[tuple[int, int, str, str, Any]]:
+    """What the peers know of real programs' failures on a ledger, as `failures.kinds_of` has it."""
+    if "guests" not in tables:
+        return
+    for (point, code), own in tables.events[tables.events["event"] == INVALID].groupby(["point", "code"]):
+        yield len(own), int(point), "transactions of real programs", str(code), []
+    for point, own in tables.disagreements[tables.disagreements["client"] == ""].groupby("point"):
+        count = len(own.drop_duplicates(["run", "transaction"]))
+        yield count, int(point), "proposals of real programs", "endorsers disagreed", []
 
 
 def _table(tables: Tables) -> Table:

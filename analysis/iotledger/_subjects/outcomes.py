@@ -80,6 +80,10 @@ class Activity(Subject):
         """How often each possible explanation of a failure occurred."""
         return other_reasons(events)
 
+    def explain(self, tables: Tables, point: int, flow: str, how: str) -> str:
+        """A few words on why rows of a flow failed in some way, if its name does not tell."""
+        return ""
+
     def label(self, flow: str) -> str:
         """What the rows of a flow are called in the list of failures."""
         return f"{self.nouns} of {flow}" if self.group else self.nouns

@@ -7,14 +7,14 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from typing import TYPE_CHECKING, Iterator, Sequence
+from typing import TYPE_CHECKING, Any, Iterator, Mapping, Sequence
 
 import numpy as np
 import pandas as pd
 
 from .._base.points import Point
 from .._base.quantities import Quantity, has_intervals
-from .._base.text import clipped, print_table, shortened
+from .._base.text import clipped, listed, print_table, shortened
 from .._figures import figures, report_figures
 from .._figures.report_page import Card, Section
 from .._store.measures import steps
@@ -36,6 +36,14 @@ OTHER_ROUNDS = (OF_DEVICES, OF_PLATFORM, "keyVerification")  # that are no workl
 CHAINCODE_ERROR = re.compile(r"chaincode response \d+, (?:\w+ failed: transaction ID: \w+: )?(.+?)(?:; \S+:\d+: |$)",
                              re.DOTALL)
 MOST_ERRORS, LONGEST = 2, 130  # that notes quote, and the characters of each
+MOST_NAMED = 12  # rounds with further errors
+HINTS = {r"not supported for leveldb": "set fabric.stateDatabase: CouchDB",  # by pattern of an error
+         r"collection \S+ (could not be found|not defined)": "name the file that defines it in fabric.collections"}
+DEFAULT_CHAINCODE = "asset-transfer-basic"
+UNKNOWN_CALL = re.compile(r"not found in contract|Contract not found|Incorrect number of params")  # among its errors
+# Why endorsers disagreed, by the cause in disagreements.csv.
+DISAGREED = {"chaincode": "not deterministic", "block-height": "endorsers at different block heights",
+             "private-data": "an endorser lacked private data", "unknown": "endorsers disagreed"}
 # The stages of a transaction, each with the column of its end. The summary's `commit` is the sum of the last three.
 STAGES = {"retry": "attempt_s", "endorse": "endorsed_s", "submit": "ordered_s", "cut": "cut_s", "agree": "agreed_s",
           "validate": "committed_s"}
@@ -88,9 +96,28 @@ class Transactions(Activity):
         for label, cause, count in zip(failed["round"], failed["cause"], failed["count"]):
             if found := CHAINCODE_ERROR.search(cause):
                 errors[label, found[1]] += int(count)
-        for label, error in list(dict(errors.most_common()))[:MOST_ERRORS]:
-            hint = "; set fabric.stateDatabase: CouchDB" * ("not supported for leveldb" in error)
+        frequent = list(dict(errors.most_common()))
+        for label, error in frequent[:MOST_ERRORS]:
+            hint = "".join(f"; {own}" for pattern, own in HINTS.items() if re.search(pattern, error))
             yield f"the chaincode answered calls of {clipped(label)} with the error: {shortened(error, LONGEST)}{hint}"
+        if labels := list(dict.fromkeys(clipped(label) for label, _ in frequent[MOST_ERRORS:])):
+            named = [*labels[:MOST_NAMED], *[f"{len(labels) - MOST_NAMED} more rounds"] * (len(labels) > MOST_NAMED)]
+            yield f"events.csv has further errors of the chaincode, in calls of {listed(named)}"
+
+    def explain(self, tables: Tables, point: int, flow: str, how: str) -> str:
+        """The most frequent reason for ABORTED, with which a gateway ends for all kinds of them."""
+        if how != "ABORTED":
+            return ""
+        events, rows = (own[(own["point"] == point) & (own["round"] == flow) & (own["code"] == how)]
+                        for own in (tables.events, tables.disagreements))
+        reasons: Counter[str] = Counter()
+        for error, count in error_messages(events).items():
+            if "do not match" in error and len(rows):
+                reason = DISAGREED[rows.drop_duplicates(["run", "transaction"])["cause"].mode().iloc[0]]
+            else:  # the part after the last address is the last endorser's or orderer's
+                reason = "chaincode error" if CHAINCODE_ERROR.search(error) else re.split(r"; \S+:\d+: ", error)[-1]
+            reasons[shortened(reason, LONGEST // 2)] += count
+        return "mostly " * (len(reasons) > 1) + reasons.most_common(1)[0][0] if reasons else ""
 
     def spoken(self, flow: str) -> str:
         return "the devices' transactions" if flow == OF_DEVICES else flow
@@ -169,6 +196,14 @@ class Transactions(Activity):
             yield from slowest.show(tables, self, rows, LAST_STAGE)
         yield from course.over_time(tables, self)
         yield from course.show_slowest(tables, self, ["round", "operation", "client"])
+
+
+def tell_of_default_chaincode(tables: Tables, scenario: Mapping[str, Any]) -> list[str]:
+    """A note if the default chaincode did not know some calls, which were probably meant for the user's own."""
+    if (scenario.get("fabric") or {}).get("chaincode") != DEFAULT_CHAINCODE or "fabric.chaincode" in tables.keys:
+        return []
+    return [f"the calls went to the built-in chaincode {DEFAULT_CHAINCODE}; to run your own, add --chaincode or set "
+            "fabric.chaincode"] * any(map(UNKNOWN_CALL.search, error_messages(tables.events)))
 
 
 def error_messages(events: pd.DataFrame) -> Counter[str]:

@@ -39,7 +39,7 @@ WRITTEN = {
     "fabric.acls": "{ event/Block: /Channel/Application/Admins }", "fabric.configtx": "configtx.yaml",
     "fabric.profile": "ChannelUsingRaft", "fabric.ordererProfile": "TwoOrgsOrdererGenesis",
     "fabric.indexes": "[owner, [type, size]]", "fabric.chaincodes.*.indexes": "[owner]",
-    "fabric.costs": "costs.yaml", "mqtt.profile": "broker.yaml",
+    "fabric.startDate": "'2027-03-01'", "fabric.costs": "costs.yaml", "mqtt.profile": "broker.yaml",
     "workload.rounds": f"[{{ label: create, operation: CreateAsset, txNumber: 100, rateControl: {RATE_CONTROL} }}]",
     "rounds[].label": "create", "rounds[].description": "Creates the assets", "rounds[].operation": "CreateAsset",
     "rounds[].operations": "{ CreateAsset: 1, ReadAsset: 4 }", "rounds[].arguments": "{ assets: 100 }",

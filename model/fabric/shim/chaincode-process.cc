@@ -80,6 +80,38 @@ FindErrorLine(const std::string& log)
     return found;
 }
 
+/// @return ` for the key "KEY"`; empty if @p request is not for a single key
+std::string
+NameRequestedKey(const ShimMessage& request)
+{
+    using Type = ShimMessage::Type;
+    static const std::set<Type> types{Type::GET_STATE,
+                                      Type::PUT_STATE,
+                                      Type::DEL_STATE,
+                                      Type::GET_HISTORY_FOR_KEY,
+                                      Type::GET_STATE_METADATA,
+                                      Type::PUT_STATE_METADATA,
+                                      Type::GET_PRIVATE_DATA_HASH,
+                                      Type::PURGE_PRIVATE_DATA};
+    if (types.count(request.type) == 0)
+    {
+        return "";
+    }
+    try
+    {
+        std::string key;
+        for (const char letter : ShimFields(request.payload).GetText(1))
+        {
+            key += letter == '\0' ? "\\x00" : std::string(1, letter); // of a composite key
+        }
+        return " for the key \"" + ShowInLine(key) + "\"";
+    }
+    catch (const ChaincodeError&)
+    {
+        return "";
+    }
+}
+
 /// @throws ProgramError
 ShimMessage
 DecodeShimMessage(const SharedBytes& bytes)
@@ -150,6 +182,18 @@ const ProgramLog*
 ChaincodeProcess::GetLog() const
 {
     return m_log ? &*m_log : nullptr;
+}
+
+std::optional<std::string>
+ChaincodeProcess::FindUnhandledRejection() const
+{
+    // fabric-shim 2.5.8, lib/logger.js
+    const auto line = m_log ? m_log->FindAfter("Unhandled Rejection reason ") : std::nullopt;
+    if (!line)
+    {
+        return std::nullopt;
+    }
+    return ShowInLine(line->substr(0, line->rfind(" promise Promise {")));
 }
 
 bool
@@ -234,6 +278,8 @@ ChaincodeProcess::Converse(ChaincodeStub& stub, bool isInit)
         else
         {
             m_latest = {stub.GetFunction(), wait.GetSeconds()};
+            m_ended.emplace_front(id, m_latest->function);
+            m_ended.resize(std::min(m_ended.size(), MOST_UNSETTLED));
             m_unsettled.insert(std::move(id));
             try
             {
@@ -257,9 +303,15 @@ ChaincodeProcess::HandleStray(const ShimMessage& message)
     using Type = ShimMessage::Type;
     if (message.IsRequest())
     {
-        m_lateRequest = "it sent " + message.GetTypeName() +
-                        " after its function had returned (is an await missing?)";
-        m_callbacks.warned("chaincode " + m_settings.name + ": " + m_lateRequest);
+        const auto id = message.channel + "/" + message.txId;
+        const auto call = std::find_if(m_ended.begin(), m_ended.end(), [&id](const auto& ended) {
+            return ended.first == id;
+        });
+        const auto function = call == m_ended.end() ? "" : ShowInLine(call->second);
+        m_lateRequest = "it sent " + message.GetTypeName() + NameRequestedKey(message) +
+                        " after its function " + function + (function.empty() ? "" : " ") +
+                        "had returned (is an await missing?)";
+        m_callbacks.warned(function, m_lateRequest);
         m_stream->Send(message.Refuse("no ledger context").Encode());
     }
     else if (message.type != Type::COMPLETED && message.type != Type::ERROR &&

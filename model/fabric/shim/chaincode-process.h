@@ -11,6 +11,7 @@
 
 #include "ns3/chaincode.h"
 
+#include <deque>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -64,7 +65,9 @@ class ChaincodeProcess : public Chaincode
     {
         std::function<void()> watch; //!< during long waits; may throw a ProgramError to end them
         std::function<void(const Usage& usage)> used;
-        std::function<void(const std::string& text)> warned;
+
+        /// A function has made a request after its end. @param function empty: it is not known
+        std::function<void(const std::string& function, const std::string& text)> warned;
 
         /// The process is of no use any more. The text is a line, followed by the end of its log.
         std::function<void(const std::string& text)> failed;
@@ -80,6 +83,10 @@ class ChaincodeProcess : public Chaincode
     void Stop();  //!< kills the process. The next call starts another one
 
     const ProgramLog* GetLog() const; //!< of all its processes; null: there was none
+
+    /// @return why the first promise was rejected that the chaincode has not handled, as the shim
+    /// for Node.js logs it; none if there was none
+    std::optional<std::string> FindUnhandledRejection() const;
 
   private:
     /// Does @p work, unless it has failed before. @return false if it has failed, now or before
@@ -105,6 +112,8 @@ class ChaincodeProcess : public Chaincode
     std::optional<double> m_cpuSeconds;      //!< [s] of the process, when that call began
     std::string m_lateRequest;               //!< tells of the latest request after its call's end
     std::set<std::string> m_unsettled; //!< CHANNEL/ID of the calls that have ended since Settle
+    /// CHANNEL/ID and function of the latest calls, the last one first.
+    std::deque<std::pair<std::string, std::string>> m_ended;
     bool m_hasFailed{false};
 };
 

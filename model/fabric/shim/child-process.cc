@@ -224,6 +224,25 @@ ProgramLog::Write(const std::string& path) const
     }
 }
 
+std::optional<std::string>
+ProgramLog::FindAfter(const std::string& words) const
+{
+    constexpr off_t PIECE = 1 << 16; // [B]
+    constexpr off_t LONGEST = 1024;  // [B]
+    const auto length = static_cast<off_t>(words.size());
+    for (off_t offset = 0, size = GetFileSize(m_file.Get()); offset < size; offset += PIECE)
+    {
+        const auto at = ReadAt(m_file.Get(), offset, PIECE + length).find(words);
+        if (at != std::string::npos)
+        {
+            const auto rest =
+                ReadAt(m_file.Get(), offset + static_cast<off_t>(at) + length, LONGEST);
+            return rest.substr(0, rest.find('\n'));
+        }
+    }
+    return std::nullopt;
+}
+
 ChildProcess::ChildProcess(const ProgramCommand& command, const ProgramLog& log)
 {
     std::array<int, 2> ends{-1, -1};

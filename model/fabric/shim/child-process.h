@@ -41,6 +41,9 @@ class ProgramLog
     std::string GetTail() const;               //!< the last 100 lines, within 16 KB, in ASCII
     void Write(const std::string& path) const; //!< @throws std::runtime_error
 
+    /// @return what follows the first @p words in their line, up to 1 KB; none if it lacks them
+    std::optional<std::string> FindAfter(const std::string& words) const;
+
   private:
     FileDescriptor m_file;
 };
