@@ -115,6 +115,16 @@ def test_an_abort_by_different_block_heights_is_not_blamed_on_the_contract(tmp_p
     assert any("ABORTED, endorsers at different block heights" in line for line in result.answer.failures)
 
 
+def test_refusals_by_a_policy_are_no_fault_of_the_ordering_service(tmp_path):
+    readers = {"name": "Org2", "policies": {"Writers": "OR('Org2MSP.admin', 'Org2MSP.peer')"}}
+    result = run(tmp_path, "store", **{"fabric.acls": {"peer/Propose": "/Channel/Application/Readers"},
+                                       "fabric.organizations": [{"name": "Org1"}, readers]})
+
+    assert list(result.unconfirmed["outcome"]) == ["refused"] * 5
+    assert not result.summary["quantity"].str.startswith("ordering.").any()
+    assert not any("ordering" in own for own in result.answer.warnings)
+
+
 def test_a_function_that_the_default_chaincode_lacks_leads_to_the_option(tmp_path):
     assert any("built-in" in own and "add --chaincode" in own
                for own in run(tmp_path, "count", fabric={}).answer.warnings)

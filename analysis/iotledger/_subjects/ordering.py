@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Iterator
 
 import pandas as pd
 
+from .._base.described import FAULTS
 from .._base.quantities import Quantity
 from .._base.text import human, noun, print_table
 from .._figures.report_page import Section, Table
@@ -74,7 +75,14 @@ def of_runs(tables: Tables) -> pd.DataFrame:
             [(*key, pause.seconds, int(pause.is_halted), counts[0].get(key, 0), counts[1].get(key, 0),
               int(key in counts[2])) for key, pause in pauses.of_runs(tables).items()],
             columns=["point", "run", *UNITS])
-    return _runs[tables]
+    return _runs[tables][:0] if _has_only_refusals(tables) else _runs[tables]
+
+
+def _has_only_refusals(tables: Tables) -> bool:
+    """Whether there was no fault, and orderers only refused transactions, as they do for a policy or a size limit."""
+    outcomes = set(tables.unconfirmed["outcome"]) - {pauses.PENDING}
+    return outcomes == {"refused"} and not any(own.startswith((*FAULTS, *lies.FORKS))
+                                               for own in tables.events["event"].unique())
 
 
 def where(tables: Tables, rows: pd.DataFrame) -> str:
