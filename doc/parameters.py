@@ -35,18 +35,18 @@ if TYPE_CHECKING:
 RESULTS_HEAD = """Tables and events
 =================
 
-You can look up every column of the result tables here, and every event of ``events.csv``. `Results <results.rst>`_ says
-which files a run writes, and how to read them.
+This page lists every column of the result tables, and every event of ``events.csv``. The page `Results <results.rst>`_
+says which files a run writes, and how to read them.
 
 A column's type is text, integer or real. An empty cell is a missing value. Times are relative to the start of the
-simulation. The merged tables of a sweep start with additional columns: ``point`` and the swept values.
+simulation. The merged tables of a sweep start with the column ``point``, and one column for each swept key.
 """
 EVENTS_HEAD = """
 Events
 ------
 
-These are the values of ``event`` in `events.csv`_, by the section of the scenario that writes them. In a program, read an
-event's fields instead of parsing its ``detail``. Some names, such as ``refused``, appear in several sections.
+These tables list the values of the column ``event`` in `events.csv`_, grouped by scenario section. Some names, such as
+``refused``, appear in several sections. In a program, read an event's fields instead of parsing the column ``detail``.
 """
 SECTION_TITLES = {"scenario": "Faults that did not happen", "results": "Any scenario"}
 
@@ -59,7 +59,7 @@ def cell(text: str) -> str:
 def table() -> str:
     """Returns the table of all keys, one row each, as reStructuredText."""
     lines = ["Parameters", "==========", "",
-             "Every key of a scenario, with its default, its type or range, and its meaning. ``il.schema()`` gives them too.", "",
+             "This table lists every key of a scenario. In Python, ``il.schema()`` returns the same information.", "",
              ".. list-table::", "   :header-rows: 1", "", "   * - key", "     - default"]
     lines += ["     - type, range", "     - meaning"]
     for row in il.schema():
@@ -76,8 +76,8 @@ def table() -> str:
 def faults() -> list[str]:
     """Returns the lines of the table of all faults."""
     lines = ["", "Faults", "------", "",
-             "The table lists each fault ``type`` and the fields that it accepts in addition to ``at``. Some types are",
-             "available only if the scenario contains the section in the column *needs*. `Faults <faults.rst>`__",
+             "Every fault accepts the start time ``at``; the table lists the other fields of each ``type``. The column",
+             "*needs* names the scenario section that a type requires. The page `Faults <faults.rst>`__",
              "describes what each program loses in a crash.", "",
              ".. list-table::", "   :header-rows: 1", "", "   * - type"]
     lines += [f"     - {head}" for head in ("needs", "node", "fields", "what happens")]

@@ -80,8 +80,8 @@ DescribeScenario(const std::vector<SectionDescription>& others)
         Own("seed", Form::COUNT, "1", "Seed of all random number streams.").UpTo(LARGEST_SEED),
         Own("timeLimit", Form::TIME, "86400s",
             "Simulated time at which a run ends, even if operations are still pending. The default "
-            "is one day. In a long scenario, whose durations and timeouts add up to more than half "
-            "a day, the default is their sum plus one day.")
+            "is one day. If the scenario's durations and timeouts add up to more than half a day, "
+            "the default is that sum plus one day.")
             .AtLeast(NanoSeconds(1)),
         Own("include", Form::TEXT, "",
             "Another scenario file to use as a base. Keys in this file override those of the "
@@ -99,25 +99,25 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             .WithChoices({faults.begin(), faults.end()}),
         Own("faults[].at", Form::TIME, "0s",
             "Start time of the fault, measured from the start of the run. In a scenario with a "
-            "ledger, faults that affect a node are instead timed from the end of the ledger's "
-            "startup, when the chaincode can first be invoked."),
+            "ledger, faults that have the field node are instead timed from the end of the "
+            "ledger's startup, when the chaincode can first be invoked."),
         Own("faults[].until", Form::TIME, "0s",
             "End time of the fault, measured from the same moment as its start time (faults[].at). "
             "Default: the fault never ends.").Optional(),
         Own("faults[].node", Form::TEXT, "leader",
             "Affected node, or a list of nodes such as [orderer1, peer1.org2]. A list creates one "
-            "fault per entry. A wildcard pattern (such as peer*.org3), a role (such as peer) or "
-            "the name of a device group selects all matching nodes to which the fault can apply. "
-            "If the pattern of a crash fault matches peers or orderers as well as other nodes, "
-            "only the peers and orderers crash. The value leader selects the leading orderer at "
-            "the time of the fault. The name of a site (see network.topology.sites) selects all "
-            "nodes at that site.")
+            "fault per entry. A wildcard pattern (peer*.org3), a role (peer) or the name of a "
+            "device group selects all matching nodes that support this type of fault. If the "
+            "pattern of a crash fault matches peers or orderers as well as other nodes, only the "
+            "peers and orderers crash. The value leader selects the leading orderer at the time of "
+            "the fault. The name of a site (see network.topology.sites) selects all nodes at that "
+            "site.")
             .As(Shape::NAMES),
         Own("faults[].from", Form::TEXT, "",
-            "For a partition fault: the nodes that are cut off from the nodes in faults[].node "
-            "(default: all other nodes). Give them as names, wildcard patterns, roles or sites. "
-            "For a degrade fault: the sites at the other end of the degraded links (default: all "
-            "other sites).").As(Shape::NAMES).Optional(),
+            "For a partition fault: the nodes on the other side of the partition from "
+            "faults[].node, given as names, wildcard patterns, roles or sites (default: all other "
+            "nodes). For a degrade fault: the sites at the other end of the degraded links "
+            "(default: all other sites).").As(Shape::NAMES).Optional(),
         Own("faults[].oneWay", Form::FLAG, "false",
             "Whether a network partition blocks only one direction. If true, only the traffic sent "
             "by the nodes in faults[].node is dropped."),
@@ -137,9 +137,9 @@ DescribeScenario(const std::vector<SectionDescription>& others)
     {
         section.events.push_back({fault + "-missed",
                                   "The fault " + fault +
-                                      " was scheduled but not injected: the run ended before the "
-                                      "fault's start time, or there was no target to which the "
-                                      "fault could apply. The column detail gives the reason."});
+                                      " was not injected: the run ended before the fault was due, "
+                                      "or the fault had no target. The column detail gives the "
+                                      "reason."});
     }
     section.isAskedFor = [](const ScenarioValue&) { return true; };
     section.checkParts = [](const ScenarioValue& scenario, const ScenarioParts& parts) {

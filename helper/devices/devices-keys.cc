@@ -96,9 +96,9 @@ DescribeDevices()
             "of a group named meter are named meter1, meter2 …, and the entry hosts.meter "
             "configures their machines."),
         Own("devices.duration", Form::TIME, "3600s",
-            "Maximum run time of the device programs. In a scenario with a ledger, this time "
-            "starts once the chaincode can be invoked. In a scenario with a platform section, it "
-            "starts when applications begin to send requests.")
+            "Maximum run time of the device programs. In a scenario with a ledger, the run time is "
+            "measured from when the chaincode can be invoked. With a platform section, it is "
+            "measured from when applications begin to send requests.")
             .AtLeast(NanoSeconds(1)),
         Own("devices.startSpread", Form::TIME, "1s",
             "Each device connects and starts its program at a random time, drawn uniformly between "
@@ -148,8 +148,8 @@ DeviceRow::Describe()
         "One row for each call of node.record by a device program. After the fixed columns, there "
         "is one column for each keyword argument that programs pass to node.record. Omitted "
         "keywords leave empty cells, and booleans are 0 or 1. A keyword's column has the type text "
-        "if any of its cells is not a number in the simulator's own format. For example, a cell "
-        "with open, NA, 007 or 1.50 makes the column text.", {
+        "if any cell is not a number (open, NA), or is a number in an unusual notation (007, 1.50, "
+        "+1).", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("time_s", &Row::time, "s", "When node.record was called."),
         Column("node", &Row::node, "", "The device."),
@@ -175,8 +175,8 @@ PublishRow::Describe()
         Column("bytes", &Row::bytes, "B", "Size of the payload."),
         Column("start_s", &Row::start, "s", "When the publisher called publish."),
         Column("latency_s", &Row::latency, "s",
-            "Time until the broker's acknowledgement or, with QoS 0, until the connection "
-            "accepted the message. Empty unless the outcome is ok."),
+            "Time from publishing until the broker's acknowledgement arrived or, with QoS 0, until "
+            "the connection accepted the message. Empty unless the outcome is ok."),
         Column("outcome", &Row::outcome, "",
             "How the publish ended: ok, refused, lost or unfinished (still in flight at the end of "
             "the run)."),

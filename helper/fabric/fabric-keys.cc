@@ -214,8 +214,8 @@ DescribeFabric()
             "change (a new leader).")
             .AtLeast(MilliSeconds(1)),
         smartBft("LeaderHeartbeatCount", Form::COUNT, "10",
-            "Number of heartbeats that an idle leader sends within LeaderHeartbeatTimeout, "
-            "but at most one per second.").UpTo(10'000),
+            "Number of heartbeats that an idle leader sends within LeaderHeartbeatTimeout. The "
+            "leader never sends more than one per second.").UpTo(10'000),
         smartBft("CollectTimeout", Form::TIME, "1s",
             "After an orderer has fetched missing blocks, it waits this long for the other "
             "orderers to report their current view numbers.").AtLeast(MilliSeconds(1)),
@@ -362,14 +362,14 @@ DescribeFabric()
             "An administrator removes an orderer from the consenters of all channels. The field "
             "until sets when the orderer is added again."},
         {"replay", Target::ROLES, "a client", {"until"},
-            "A client submits every valid transaction a second time.", true},
+            "A client resubmits every valid transaction that it finds in a block.", true},
         {"revoke", Target::ROLES, "a client", {},
             "The certificate of a ledger client is revoked on all its channels.", true},
     };
     section.events = {
         {"load-began",
-            "The ledger's startup is complete, and the chaincode can now be invoked. The times of "
-            "faults are measured from this event."},
+            "The ledger's startup is complete, and the chaincode can now be invoked. Faults that "
+            "have the field node are timed from this event."},
         {"leader-elected", "This orderer became the leader of a Raft term or of a BFT view.", {
             {"channel", "The channel."}}},
         {"complaint", "A BFT orderer asked for a view change, which replaces the leader.", {
@@ -405,8 +405,8 @@ DescribeFabric()
             {"channel", "The channel."},
             {"count", "Number of messages."}}},
         {"commits-resumed",
-            "A block was committed for the first time since the leading orderer crashed. If the "
-            "leader changed without a crash, the event marks the new leader's first block.", {
+            "The first block after a crash of the leading orderer was committed. If the leader "
+            "changed without a crash, the event marks the new leader's first block.", {
             {"channel", "The channel."},
             {"seconds",
                 "Time since the crash. If the leader changed without a crash, the field gives the "
@@ -452,14 +452,16 @@ DescribeFabric()
             {"count", "Number of write sets."}}},
         {"forked",
             "A peer committed a block that differs from the one that the orderers agreed on. If "
-            "the orderers themselves have different versions of the block, the peer's block is "
-            "compared with that of the first orderer that has one.", {
+            "the orderers themselves disagree, the reference is the first orderer that has a block "
+            "with this number.", {
             {"channel", "The channel."}}},
         {"compromise", "A compromised orderer started to behave maliciously."},
         {"compromise-ended", "The compromised orderer behaves correctly again."},
         {"forge-endorsement", "The client started to forge endorsements."},
         {"forge-endorsement-ended", "The client stopped forging endorsements."},
-        {"replay", "The client started to submit every valid transaction once more."},
+        {"replay",
+            "The client started a replay attack: it resubmits every valid transaction that it "
+            "finds in a block."},
         {"replay-ended", "The client stopped replaying transactions."},
         {"expire", "The client's certificate expired."},
         {"revoke", "The client's certificate was put on its organization's revocation list."},
@@ -477,8 +479,8 @@ DescribeFabric()
             {"channel", "The channel."},
             {"cause", "The error message."}}},
         {"consenter-added",
-            "The orderer was added to a channel's consenters. The event is written when the "
-            "administrator notices the change, up to 1 s later.", {
+            "The orderer was added to a channel's consenters. The event's timestamp can be up to 1 "
+            "s later than the change.", {
             {"channel", "The channel."},
             {"count", "Number of consenters after the change."}}},
         {"remove-consenter",
@@ -490,8 +492,8 @@ DescribeFabric()
             {"channel", "The channel."},
             {"cause", "The error message."}}},
         {"consenter-removed",
-            "The orderer was removed from a channel's consenters. The event is written when the "
-            "administrator notices the change, up to 1 s later.", {
+            "The orderer was removed from a channel's consenters. The event's timestamp can be up "
+            "to 1 s later than the change.", {
             {"channel", "The channel."},
             {"count", "Number of consenters after the change."}}},
     };
@@ -523,10 +525,10 @@ TransactionRow::Describe()
     using Row = TransactionRow;
     // clang-format off
     static const auto table = DescribeTable("transactions", ResultTable::Join::APPEND,
-        "One row per transaction or query of a simulated client, in order of completion. A time "
-        "column is empty if the transaction did not reach the stage that the column records. For a "
-        "retried transaction, submit_s and latency_s cover all attempts, and the other columns "
-        "describe the last one.", {
+        "One row per transaction or query of a simulated client, in order of completion. The "
+        "timestamp of a stage is empty if the transaction did not reach that stage. For a retried "
+        "transaction, submit_s and latency_s cover all attempts, and the other columns describe "
+        "the last one.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("round", &Row::round, "",
             "Label of the round. For a transaction that is not part of the workload, this column "
@@ -574,8 +576,8 @@ UnconfirmedRow::Describe()
     static const auto table = DescribeTable("unconfirmed", ResultTable::Join::APPEND,
         "One row per endorsed transaction whose client received no commit status. Each row says "
         "whether the transaction is in the peers' ledgers at the end of the run. The table is "
-        "written if the scenario has faults, or if such a transaction failed before the run "
-        "ended.", {
+        "written if the scenario has faults, or if a client received an error for such a "
+        "transaction during the run.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("round", &Row::round, "", "Label of the round, as in transactions.csv."),
         Column("id", &Row::id, "", "Index of the transaction in the round, from 0."),
@@ -589,8 +591,9 @@ UnconfirmedRow::Describe()
         Column("code", &Row::code, "", "The gRPC status that the client received."),
         Column("outcome", &Row::outcome, "",
             "What happened to the transaction: committed if it is in a peer's ledger. Otherwise "
-            "the outcome is pending (the client was still waiting when the run ended), lost "
-            "(Submit was acknowledged) or refused (Submit failed)."),
+            "the outcome is pending (the client was still waiting when the run ended), lost (the "
+            "Submit call was acknowledged, but the transaction is in no ledger) or refused (the "
+            "Submit call failed)."),
         Column("block", &Row::block, "",
             "Number of the transaction's block. Empty unless the transaction was committed."),
         Column("validation", &Row::validation, "",
@@ -606,8 +609,8 @@ BlockRow::Describe()
     using Row = BlockRow;
     // clang-format off
     static const auto table = DescribeTable("blocks", ResultTable::Join::APPEND,
-        "One row per block, in order of channel and number. A time column is empty if the block "
-        "did not reach the stage that the column records.", {
+        "One row per block, in order of channel and number. The timestamp of a stage is empty if "
+        "the block did not reach that stage.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("channel", &Row::channel, "", "Channel of the block."),
         Column("number", &Row::number, "", "Block number; block 0 is the channel configuration."),
@@ -618,7 +621,7 @@ BlockRow::Describe()
         Column("transactions", &Row::transactions, "",
             "Number of transactions in the block, including invalid ones and those sent by real "
             "programs through iot-ledger serve."),
-        Column("bytes", &Row::bytes, "B", "Size of the block at a peer."),
+        Column("bytes", &Row::bytes, "B", "Size of the block as a peer stores it."),
         Column("cut_s", &Row::cut, "s", "When the leading orderer cut the block."),
         Column("agreed_s", &Row::agreed, "s",
             "Earliest time at which any orderer knew that the block had reached consensus."),
@@ -734,10 +737,10 @@ DisagreementRow::Describe()
             "that both read. private-data: one peer lacks a private value. unknown: the chaincode "
             "read data that is not in the read set, so the peers may have read different values."),
         Column("difference", &Row::difference, "",
-            "Kind of the first difference between the two endorsers' results. The kinds are "
-            "checked in this order: read-version, range-results, status, written-value or "
-            "private-hash, written-keys, key-policy, read-keys, range-bounds, event, response, "
-            "chaincode-version, other."),
+            "The part in which the two endorsers' results differ. If several parts differ, the "
+            "cell names the first in this order: read-version, range-results, status, "
+            "written-value or private-hash, written-keys, key-policy, read-keys, range-bounds, "
+            "event, response, chaincode-version, other."),
         Column("namespace", &Row::owner, "",
             "The chaincode that owns the key. Empty if the difference is in a status, an event or "
             "a response."),
@@ -746,21 +749,20 @@ DisagreementRow::Describe()
         Column("key", &Row::key, "",
             "Where the results differ: the key, the start key of the range query, or the name of "
             "the chaincode event. The text is escaped as in conflicts.csv and clipped to 200 "
-            "bytes. A key in a private data collection appears as its hash, unless it is an "
-            "argument of the call."),
+            "bytes. A key in a private data collection appears as its hash, unless the client "
+            "passed the key as an argument to the chaincode."),
         Column("peer", &Row::peer, "", "The peer that executed the proposal first."),
-        Column("height", &Row::height, "", "Number of blocks in the first peer's ledger when it "
-                                           "executed the proposal."),
+        Column("height", &Row::height, "", "Ledger height of the peer in the column peer, when "
+                                           "that peer executed the proposal."),
         Column("value", &Row::value, "",
-            "The differing value, version, status or policy on the first peer, or a key that only "
-            "this peer used. At most 80 bytes around the first difference are shown, escaped as in "
-            "the column key."),
+            "What differs in the result of the peer in the column peer: a value, version, status "
+            "or policy, or a key that only this peer used. The cell shows at most 80 bytes around "
+            "the first difference, escaped as in conflicts.csv."),
         Column("other_peer", &Row::otherPeer, "", "The peer whose result differs."),
         Column("other_height", &Row::otherHeight, "",
-            "Number of blocks in the other peer's ledger."),
+            "Ledger height of the disagreeing peer (other_peer)."),
         Column("other_value", &Row::otherValue, "",
-            "What the disagreeing peer (the column other_peer) has in place of the content of the "
-            "column value."),
+            "Same as the column value, but for the disagreeing peer (other_peer)."),
         Column("differences", &Row::differences, "",
             "Total number of differences between the two results."),
     });

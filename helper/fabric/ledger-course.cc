@@ -37,15 +37,15 @@ LedgerCourse::GetTypeId()
                           MakeTimeChecker(Time()))
             .AddAttribute("RetryInterval",
                           "Interval at which failed steps of the ledger's startup are retried. The "
-                          "simulator also polls the peers at this interval while it waits for "
-                          "them.",
+                          "simulator also polls the peers at this interval until they have "
+                          "committed the chaincode definition and, after the workload, all blocks.",
                           TimeValue(MilliSeconds(500)),
                           MakeTimeAccessor(&LedgerCourse::m_retryInterval),
                           MakeTimeChecker(MilliSeconds(1)))
             .AddAttribute("Patience",
-                          "Timeout for two steps: defining the chaincode on each channel, and "
-                          "waiting after the workload until all peers have committed the same "
-                          "blocks.",
+                          "Timeout for defining the chaincode on a channel. The same timeout "
+                          "applies after the workload, while the run waits for all peers to commit "
+                          "the remaining blocks.",
                           TimeValue(Seconds(30)),
                           MakeTimeAccessor(&LedgerCourse::m_patience),
                           MakeTimeChecker(Time()));

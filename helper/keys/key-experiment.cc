@@ -98,8 +98,9 @@ KeyExperiment::GetTypeId()
                           MakeTimeAccessor(&KeyExperiment::m_verificationTimeout),
                           MakeTimeChecker(NanoSeconds(1)))
             .AddAttribute("OperationTimeout",
-                          "Inactivity timeout: if the run makes no progress for this long, pending "
-                          "operations are abandoned and the run continues.",
+                          "Inactivity timeout: if key verification makes no progress (such as a "
+                          "completed operation) for this long, pending operations are abandoned "
+                          "and the run continues.",
                           TimeValue(Seconds(600)),
                           MakeTimeAccessor(&KeyExperiment::m_operationTimeout),
                           MakeTimeChecker(MilliSeconds(1)))
@@ -129,7 +130,7 @@ KeyExperiment::GetTypeId()
                 "DataSendEnds",
                 "When the sending of encrypted data (the operation datasend) counts as complete. "
                 "recipient: when the recipient has decrypted the data. everyone: when every device "
-                "has tried to decrypt the data, which the protocol mtp delivers to all devices.",
+                "has tried to decrypt the data (the protocol mtp delivers it to all devices).",
                 StringValue("recipient"),
                 MakeStringAccessor(&KeyExperiment::m_dataSendEnds),
                 MakeStringChecker())
@@ -146,17 +147,17 @@ KeyExperiment::GetTypeId()
                           MakeUintegerAccessor(&KeyExperiment::m_rsaBits),
                           MakeUintegerChecker<uint32_t>(512, 4096))
             .AddAttribute("Aes",
-                          "Cipher that encrypts the data which devices send after key "
-                          "verification: aes-128-gcm, aes-256-gcm, aes-128-cbc or aes-256-cbc.",
+                          "Cipher for the data that devices send after key verification: "
+                          "aes-128-gcm, aes-256-gcm, aes-128-cbc or aes-256-cbc.",
                           StringValue("aes-256-gcm"),
                           MakeStringAccessor(&KeyExperiment::m_aes),
                           MakeStringChecker())
             .AddAttribute("Qos",
-                          "MQTT quality of service (QoS) of the devices' messages. This key is "
-                          "also the default QoS of device programs, and of the publishers and "
-                          "subscribers in the scenario's traffic section. A client in the traffic "
-                          "section uses a persistent session at QoS 1 and 2, and a clean session "
-                          "at QoS 0.",
+                          "MQTT quality of service (QoS) of the messages in key verification. This "
+                          "key is also the default QoS of device programs, and of the publishers "
+                          "and subscribers in the scenario's traffic section. A client in the "
+                          "traffic section uses a persistent session at QoS 1 and 2, and a clean "
+                          "session at QoS 0.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&KeyExperiment::m_qos),
                           MakeUintegerChecker<uint8_t>(0, 2));

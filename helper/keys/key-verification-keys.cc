@@ -190,7 +190,7 @@ DescribeKeyVerification()
             "public key."},
         {"eavesdropped", "The attacker decrypted data."},
         {"request-refused",
-            "The broker refused this client's request in the topic key protocol SSCP.", {
+            "The broker refused this client's request in the key verification protocol SSCP.", {
             {"cause", "The reason."}}},
         {"replay-accepted", "The node accepted a replayed message."},
         {"replay-refused",
@@ -225,8 +225,8 @@ OperationRow::Describe()
     using Row = OperationRow;
     // clang-format off
     static const auto table = DescribeTable("operations", ResultTable::Join::APPEND,
-        "One row per operation of the key verification protocols, and one per accepted or refused "
-        "attempt of an attacker node. The five stages (keygen_s, crypto_s, network_s, broker_s and "
+        "One row per operation of the key verification protocols, and one per attack attempt that "
+        "was accepted or refused. The five stages (keygen_s, crypto_s, network_s, broker_s and "
         "device_s) add up to the latency exactly. The stages are measured along the operation's "
         "critical path, which is the chain of messages that finished last.", {
         Column("run", &Row::run, "", "Number of the run."),
@@ -237,10 +237,11 @@ OperationRow::Describe()
             "topic-subscribe, topic-send, or the type of an attack."),
         Column("id", &Row::id, "", "Number of the operation in order of start, from 1."),
         Column("source", &Row::source, "",
-            "The device that started the operation, or the attacker."),
+            "The device that started the operation. For an attack, this column names the "
+            "attacker."),
         Column("target", &Row::target, "",
-            "The device or topic that the operation concerns, or the word all. For an attack, this "
-            "column names the victim."),
+            "The device or topic that the operation concerns; the word all means all devices. For "
+            "an attack, this column names the victim."),
         Column("devices", &Row::devices, "",
             "Number of devices that take part, including the source. For the operation "
             "topic-register, this column counts the devices to which the broker announces the "
@@ -253,11 +254,11 @@ OperationRow::Describe()
             "or undeliverable (the data could not be sent or did not arrive). The outcome of an "
             "attack is accepted or refused."),
         Column("keygen_s", &Row::keygen, "s",
-            "Part of the latency spent generating key pairs (with the protocol SSCP, this includes "
-            "the broker's time)."),
+            "Part of the latency spent generating key pairs, on devices and, with the protocol "
+            "SSCP, on the broker."),
         Column("crypto_s", &Row::crypto, "s",
-            "Part of the latency spent encrypting and decrypting (with the protocol SSCP, this "
-            "includes the broker's time)."),
+            "Part of the latency spent encrypting and decrypting, on devices and, with the "
+            "protocol SSCP, on the broker."),
         Column("network_s", &Row::network, "s",
             "Part of the latency spent in transit, including time queued in connections and time "
             "waiting for an answer that never arrives."),
@@ -268,8 +269,8 @@ OperationRow::Describe()
         Column("replies", &Row::replies, "",
             "Number of answers that the sender received to its key verification request."),
         Column("mismatches", &Row::mismatches, "",
-            "Number of answers that reported a different key, plus one if the sender's "
-            "verification strategy found a difference itself."),
+            "Number of answers that reported a key different from the sender's copy. A mismatch "
+            "that the sender detected itself also counts as one."),
         Column("bytes", &Row::bytes, "B",
             "Bytes of the operation's MQTT packets (or TLS records) to and from the broker. If the "
             "broker announces several keys in one message, that message's bytes count toward the "

@@ -41,8 +41,9 @@ DescribeMqtt()
         Attribute("mqtt.maxConnections", "MqttBroker", "MaxConnections"),
         Own("mqtt.listenBacklog", Form::COUNT, "0",
             "Size of the listen backlog: the number of connections that can wait for the broker to "
-            "accept them (Linux allows one more). Additional clients get no response, and must "
-            "wait for a TCP retransmission. mosquitto 2.0 uses 100. 0: no limit.").FromZero(),
+            "accept them. As in Linux, the actual limit is this value plus one. Additional clients "
+            "get no response, and must wait for a TCP retransmission. mosquitto 2.0 uses 100. 0: "
+            "no limit.").FromZero(),
         Attribute("mqtt.acceptCost", "ListenBacklog", "AcceptCost")
             .OnlyWith({{"mqtt.listenBacklog", "0", true}}),
         Attribute("mqtt.maxInflightMessages", "MqttBroker", "MaxInflightMessages")
@@ -52,11 +53,11 @@ DescribeMqtt()
         Attribute("mqtt.maxQueuedBytes", "MqttBroker", "MaxQueuedBytes").InBytes()
             .OnlyWith({acknowledged}),
         Own("mqtt.mosquitto", Form::CHOICE, "2.0.11",
-            "The mosquitto release that the broker emulates. Before 2.0.13, the broker sends up to "
-            "mqtt.maxInflightMessages further queued messages after each acknowledgement, "
-            "regardless of how many are already in flight. In those releases, in-flight messages "
-            "also count toward the limit of a client's queue. Before 2.0.21, the broker checks for "
-            "keep-alive timeouts only every 6 s.").WithChoices({"2.0.11", "2.0.12", "2.0.13",
+            "The mosquitto release that the broker emulates. Before 2.0.13, each acknowledgement "
+            "makes the broker send a batch of up to mqtt.maxInflightMessages queued messages, even "
+            "if others are still in flight. In those releases, in-flight messages also count "
+            "toward the limit of a client's queue. Before 2.0.21, the broker checks for keep-alive "
+            "timeouts only every 6 s.").WithChoices({"2.0.11", "2.0.12", "2.0.13",
             "2.0.14", "2.0.15", "2.0.16", "2.0.17", "2.0.18", "2.0.19", "2.0.20", "2.0.21",
             "2.0.22"}),
         Attribute("mqtt.redispatchShared", "MqttBroker", "RedispatchShared"),

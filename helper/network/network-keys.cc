@@ -64,9 +64,9 @@ DescribeNetwork()
         Own("network.link.profile", Form::TEXT, "",
             "Link profile, which is a preset of link settings: wifi, 802.15.4, lte-m, nb-iot, "
             "lorawan-backhaul, a profile file, or none (a wired link). Other keys of network.link "
-            "override the profile's values. The settings in network.link apply to devices, peers, "
-            "orderers, certificate authorities, storage servers and all other nodes, except those "
-            "whose links are configured by network.trunk. Short form: `link: nb-iot`.")
+            "override the profile's values. The settings in network.link apply to all nodes, "
+            "including peers and orderers, except those that use network.trunk. Short form: `link: "
+            "nb-iot`.")
             .As(Shape::PROFILE).MayStandAlone(),
         Own("network.link.downRate", Form::RATE, "",
             "Downlink data rate, from the switch to the node. Default: the same as "
@@ -78,9 +78,9 @@ DescribeNetwork()
         Attribute("network.link.rate", "NetworkTopology", "LinkRate"),
         Attribute("network.link.delay", "NetworkTopology", "LinkDelay"),
         Own("network.link.delayCost", Form::TIME, "0s",
-            "CPU time that a delay emulator spends on each packet. Some testbeds create the link "
-            "delay with such a program, which runs on the node's own host. The time is given for "
-            "the reference CPU speed (hosts.*.speed = 1). 0: no emulator is simulated."),
+            "CPU time that a delay emulator spends on each packet, at the reference CPU speed "
+            "(hosts.*.speed = 1). Some testbeds run such a program on each host to create the link "
+            "delay. 0: no emulator is simulated."),
         Attribute("network.link.loss", "NetworkTopology", "LinkLoss"),
         Attribute("network.link.queue", "NetworkTopology", "LinkQueue"),
         Attribute("network.trunk.rate", "NetworkTopology", "TrunkRate"),
@@ -104,8 +104,9 @@ DescribeNetwork()
             "its group.")
             .Required(),
         Own("network.links[].profile", Form::TEXT, "",
-            "Link profile, as in network.link.profile. The profile replaces all link settings of "
-            "the selected nodes. The value none selects a wired link.").As(Shape::PROFILE),
+            "Link profile, as in network.link.profile. For the selected nodes, the profile "
+            "overrides network.link and earlier entries of network.links. The value none selects a "
+            "wired link.").As(Shape::PROFILE),
         Own("network.links[].downRate", Form::RATE, "",
             "Downlink data rate, from the switch to each of the selected nodes. Default: the same "
             "as the link's uplink rate (network.links[].rate)."),
@@ -131,22 +132,21 @@ DescribeNetwork()
             "Hosts (machines) that the nodes run on. An entry that is named after a role, such as "
             "device or broker, applies to all nodes with that role."),
         Structure("hosts.*.nodes", Shape::NODES, globs,
-            "Nodes that run on this host, given as names or wildcard patterns. An entry of hosts "
-            "that is named after a role, such as broker, applies to the nodes with that role "
-            "instead.").Optional(),
+            "Nodes that run on this host, given as names or wildcard patterns. Omit this key if "
+            "the host is named after a role, such as broker.").Optional(),
         Own("hosts.*.profile", Form::TEXT, "",
             "Crypto profile of the host, which lists the CPU time of each cryptographic operation. "
             "Default: crypto.profile.").As(Shape::PROFILE),
         Attribute("hosts.*.cores", "Host", "Cores"),
         Attribute("hosts.*.speed", "Host", "Speed"),
         Own("hosts.*.shared", Form::FLAG, "false",
-            "Whether the nodes of this hosts entry share a machine. true: they all run on one "
-            "machine. false: each node has its own machine."),
+            "true: all nodes that this entry selects run on one machine. false: each node has its "
+            "own machine."),
         Own("hosts.*.scheduling", Form::CHOICE, "",
             "CPU scheduling policy. fifo: tasks run in order of arrival. fair: processes get equal "
-            "shares of the cores. The default is fifo, except in a scenario with a ledger. There "
-            "the default is fair for the hosts of the ledger's clients, peers and orderers, and "
-            "for hosts that list their nodes in hosts.*.nodes.")
+            "shares of the cores. In a scenario with a ledger, the default is fair for the hosts "
+            "of Fabric clients, peers and orderers, and for hosts that set hosts.*.nodes. "
+            "Otherwise the default is fifo.")
             .WithChoices({"fifo", "fair"}),
         Structure("hosts.*.disk", Shape::MAP, "a map",
             "The host's disk. Only the nodes of a Fabric network use the disk.").Optional(),
@@ -162,8 +162,8 @@ DescribeNetwork()
             "Power that the host draws when all its cores are idle, such as 11mW. The units are "
             "uW, mW, W and kW."),
         Own("hosts.*.power.busy", Form::TEXT, "",
-            "Power that the host draws when all its cores are busy. Default: the idle power plus, "
-            "for each busy core, the power given in the host's crypto profile."),
+            "Power that the host draws when all its cores are busy. Default: the idle power, plus "
+            "the number of cores times the power per busy core in the host's crypto profile."),
         Structure("hosts.*.background", Shape::MAP, "a map",
             "Constant background load of the host. This load is added to the resource usage "
             "reported in resources.csv, and has no effect on the simulation.").Optional(),
@@ -243,8 +243,8 @@ HandshakeRow::Describe()
             "Bytes of the TLS records that the broker sent, including session tickets. Empty if "
             "the handshake failed."),
         Column("attempts", &Row::attempts, "",
-            "Number of connection attempts that the client made since its previous row in this "
-            "table."),
+            "Number of the client's connection attempts since its last completed handshake, or "
+            "since the run started."),
     });
     // clang-format on
     return table;

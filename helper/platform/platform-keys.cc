@@ -31,16 +31,16 @@ DescribePlatform()
             "ledger.").AtLeast(NanoSeconds(1)),
         Own("platform.startSpread", Form::TIME, "1s",
             "Each provider (a device that offers services) starts to register after a random "
-            "delay, drawn uniformly between 0 and this value. The delay starts when the chaincode "
-            "can be invoked and all nodes have enrolled with their certificate authority. Each "
-            "camera of storage.streaming starts its stream after a random delay in the same range, "
-            "measured from the start of the run."),
+            "delay, drawn uniformly between 0 and this value. The delay is measured from when the "
+            "chaincode can be invoked and all nodes have enrolled with their certificate "
+            "authority. Each camera of storage.streaming starts its stream after a random delay in "
+            "the same range, measured from the start of the run."),
         Own("platform.patience", Form::TIME, "60s",
             "Inactivity timeout during startup. If no further provider (a device that offers "
             "services) registers for this long, the applications start without waiting for the "
             "remaining providers. If no further node enrolls with its certificate authority for "
-            "this long, the applications send no requests at all. The exception is that the "
-            "applications do start if every node that has not enrolled has crashed.")
+            "this long, the applications send no requests at all, unless all nodes that have not "
+            "enrolled have crashed.")
             .AtLeast(MilliSeconds(1)),
         Own("platform.enroll", Form::FLAG, "true",
             "Whether devices and applications first enroll with their organization's certificate "
@@ -67,8 +67,8 @@ DescribePlatform()
         Own("platform.gateways.maxCalls", Form::COUNT, "0",
             "Maximum number of concurrent ledger calls per MQTT gateway; additional messages are "
             "queued at the gateway. Each service request counts as two ledger calls toward this "
-            "limit. 0: the limit is automatic; 80 % of a peer's concurrency limit "
-            "(fabric.limits.gatewayService) is divided among the gateways that use that peer.")
+            "limit. 0: the MQTT gateways that use the same peer share 80 % of that peer's "
+            "concurrency limit (fabric.limits.gatewayService).")
             .FromZero().UpTo(1'000'000),
         Structure("platform.gateways.topics", Shape::RULES, "a rule, or a list of them",
             "A rule, or a list of rules, by which the gateways forward messages from ordinary MQTT "
@@ -82,7 +82,7 @@ DescribePlatform()
             "Name of the service to which the gateway forwards each matching message, as a service "
             "request."),
         Own("platform.gateways.topics[].operation", Form::TEXT, "",
-            "Alternative to naming a service: an entry of workload.operations that the gateway "
+            "Alternative to the key service: an entry of workload.operations that the gateway "
             "invokes for each matching message. In the operation's arguments, the placeholder "
             "${argument:payload} is replaced by the message's payload."),
         Structure("platform.providers", Shape::GROUPS, "a group of nodes, or a list of them",
@@ -96,7 +96,8 @@ DescribePlatform()
         Structure("platform.providers[].organizations", Shape::NAMES,
             "names of organizations such as [Org1, Org2]",
             "Organizations in which each device offers its services, with one identity per "
-            "organization. Default: one organization per device, assigned round-robin.").Optional(),
+            "organization. Default: each device belongs to one organization, assigned "
+            "round-robin.").Optional(),
         Attribute("platform.providers[].computeTime", "TimedAction", "ComputeTime")
             .OnlyWith({hasNoStorage}),
         Attribute("platform.providers[].actTime", "TimedAction", "ActTime")
@@ -112,17 +113,16 @@ DescribePlatform()
         OwnParameters("platform.providers[].parameters", "the handler plug-in"),
         Own("platform.providers[].asks", Form::TEXT, "",
             "Name of another service that a device calls while it handles a request. The device "
-            "makes this call after its own action, and responds once the call has ended. Default: "
-            "none."),
+            "first carries out the request, then calls the other service, and responds once that "
+            "call has ended. Default: none."),
         Own("platform.providers[].storage", Form::CHOICE, "none",
-            "Storage server that runs on the device. The device's services grant access to this "
-            "server. streaming: the device runs the video server configured in storage.streaming. "
-            "none: the device runs no server, and handling a request takes computeTime plus "
-            "actTime.")
+            "Storage server that runs on the device. streaming: the device runs the video server "
+            "configured in storage.streaming, and its services issue access tokens for that "
+            "server. none: the device runs no server.")
             .WithChoices({"none", "streaming"}),
         Own("platform.providers[].leavesAfter", Form::TIME, "0s",
-            "Time at which the devices of this group deregister from the platform, measured from "
-            "when applications start to send requests. 0: the devices never deregister."),
+            "The devices of this group deregister from the platform this long after applications "
+            "start to send requests. 0: the devices never deregister."),
         Own("platform.providers[].useGateway", Form::FLAG, "true",
             "Whether the devices access the ledger through an MQTT gateway "
             "(if platform.gateways defines any)."),
@@ -134,12 +134,12 @@ DescribePlatform()
             .UpTo(100'000),
         Own("platform.applications[].service", Form::TEXT, "",
             "Name of the service that the applications request. If several devices offer the "
-            "service, each application starts with a different device, and tries the next one if "
-            "that device is unavailable.")
+            "service, the applications are spread across them. An application tries the next "
+            "device if its current one is unavailable.")
             .Required(),
         Own("platform.applications[].organization", Form::TEXT, "",
-            "Organization that issues the applications' identities. Default: one organization per "
-            "application, assigned round-robin."),
+            "Organization that issues the applications' identities. Default: the applications are "
+            "assigned round-robin to all organizations."),
         Own("platform.applications[].payload", Form::SIZE, "10B",
             "Size of the data that an application sends with each service request.")
             .UpTo(10'000'000),
@@ -231,14 +231,14 @@ RequestRow::Describe()
     using Row = RequestRow;
     // clang-format off
     static const auto table = DescribeTable("requests", ResultTable::Join::APPEND,
-        "One row per service request, in order of completion, with the time of each stage. A time "
-        "column is empty if the request did not reach the stage that the column records. If a "
-        "request does not pass through an MQTT gateway, the gateway's stages have a duration of "
-        "zero. A request that is retried at another device gets a new row.", {
+        "One row per service request, in order of completion, with a timestamp for each stage. A "
+        "timestamp is empty if the request did not reach that stage. If a request does not pass "
+        "through an MQTT gateway, broker_s, gateway_s and forwarded_s equal start_s. A request "
+        "that is retried at another device gets a new row.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("id", &Row::id, "", "UUID of the request."),
         Column("application", &Row::application, "",
-            "The requesting application, gateway or device."),
+            "The node that sent the request: an application, an MQTT gateway or a device."),
         Column("provider", &Row::provider, "",
             "The device to which the request was sent. Empty if no device was found."),
         Column("service", &Row::service, "",
@@ -247,16 +247,17 @@ RequestRow::Describe()
         Column("start_s", &Row::start, "s", "When the application started the request."),
         Column("broker_s", &Row::atBroker, "s",
             "When the MQTT broker received the application's call."),
-        Column("gateway_s", &Row::atGateway, "s", "When the gateway received the call."),
+        Column("gateway_s", &Row::atGateway, "s",
+            "When the MQTT gateway received the application's call."),
         Column("forwarded_s", &Row::forwarded, "s",
-            "When the gateway's batch was full or timed out."),
+            "When the MQTT gateway began to process the batch that contains the call."),
         Column("queried_s", &Row::queried, "s",
-            "When the ledger's service registry had confirmed to the application, or its gateway, "
-            "that the service exists."),
+            "When the application, or its MQTT gateway, had found the service in the ledger's "
+            "service registry."),
         Column("stored_s", &Row::stored, "s",
             "When the request's off-chain data, if any, had been stored."),
         Column("requested_s", &Row::requested, "s",
-            "When the request was endorsed, and submitted for ordering."),
+            "When the endorsed request was submitted for ordering."),
         Column("request_ordered_s", &Row::requestOrdered, "s",
             "When the orderers had agreed on the request's block."),
         Column("request_committed_s", &Row::requestCommitted, "s",
@@ -271,7 +272,7 @@ RequestRow::Describe()
             "When the device had carried out the request. If the device calls another service, "
             "this includes the wait for that service's response."),
         Column("responded_s", &Row::responded, "s",
-            "When the response was endorsed, and submitted for ordering."),
+            "When the endorsed response was submitted for ordering."),
         Column("response_ordered_s", &Row::responseOrdered, "s",
             "When the orderers had agreed on the response's block."),
         Column("response_committed_s", &Row::responseCommitted, "s",
@@ -279,7 +280,7 @@ RequestRow::Describe()
         Column("response_notified_s", &Row::responseNotified, "s",
             "When the application received the response's chaincode event."),
         Column("response_fetched_s", &Row::responseFetched, "s",
-            "When the application, or its gateway, had read the response."),
+            "When the application, or its MQTT gateway, had read the response from the ledger."),
         Column("delivered_s", &Row::delivered, "s", "When the response reached the application."),
         Column("latency_s", &Row::latency, "s",
             "Time from start_s until the request ended, whatever its outcome."),

@@ -67,8 +67,8 @@ DescribeFaultSchedule()
             "",
             "Plug-in that injects faults of nodes and links, in addition to those listed under the "
             "key faults. The plug-in starts at the moment from which fault times are measured (see "
-            "faults[].at). Short form, for the function storm in plant.py: `faultSchedule: "
-            "plant:storm`.")
+            "faults[].at). For example, the short form `faultSchedule: plant:storm` runs the "
+            "function storm in plant.py.")
             .OrOwn(OWN_FAULT_SCHEDULES.kind),
         OwnParameters("faultSchedule.parameters", "the program"),
     };

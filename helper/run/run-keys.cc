@@ -79,14 +79,14 @@ ResourceRow::Describe()
         "One row per server and sampling interval (results.interval), with the resource usage "
         "since the server's previous row. Nodes that are not servers have a single row at the end "
         "of the run. After 3,600 samples, consecutive samples in which all servers were idle are "
-        "merged into one row. When you average rows, weight them by their duration.", {
+        "merged into one row. When you average rows, weight them by the column measured_s.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("time_s", &Row::time, "s", "End of the sampling interval."),
         Column("host", &Row::host, "", "Host that the node runs on."),
         Column("node", &Row::node, "", "Name of the node or process."),
         Column("role", &Row::role, "",
             "Role of the node. For a device that runs your own program, the role is the name of "
-            "its group. Rows with the role named system report a host's background load."),
+            "its device group. Rows with the role named system report a host's background load."),
         Column("cpu_util", &Row::utilization, "",
             "CPU utilization of the host, from 0 to 1, including all other nodes and processes on "
             "that host."),
@@ -102,23 +102,22 @@ ResourceRow::Describe()
         Column("process_cpu_s", &Row::process, "s",
             "CPU time of the node's own processes. Empty if the node has no process of its own."),
         Column("idle_j", &Row::idle, "J",
-            "Energy that the host consumes at its idle power, which it also draws while a program "
-            "is down. Empty if the idle power is unknown."),
+            "Energy that the host consumes at its idle power, even while the node's program is "
+            "down. Empty if the idle power is unknown."),
         Column("busy_j", &Row::busy, "J",
             "Energy that busy cores consume in addition to idle_j. On a shared host, busy_j and "
             "idle_j are divided equally among the nodes. Empty if the power of a busy core is "
             "unknown."),
         Column("radio_j", &Row::radio, "J",
-            "Energy of the radio, computed from the link profile. Without a link profile, the "
-            "value is computed from the host's energy per byte, and excludes the energy that the "
-            "radio spends listening. Empty if neither a link profile nor the energy per byte is "
-            "known."),
+            "Energy that the radio consumed, computed from the link profile. Without a link "
+            "profile, the value is computed from the energy per byte in the host's profile, and "
+            "excludes listening. Empty if neither profile gives the radio's energy."),
         Column("energy_j", &Row::energy, "J",
             "Sum of idle_j, busy_j and radio_j. Empty unless idle_j and busy_j are known."),
         Column("measured_s", &Row::measured, "s",
-            "Length of the sampling interval, excluding time in which the simulation did nothing "
-            "but wait for a timeout to expire. Rows in which this length is 0 are left out of the "
-            "reported averages."),
+            "Duration that the row covers, minus any time in which the run was idle and only "
+            "waiting for a timeout to expire. The reported averages exclude rows in which this "
+            "value is 0."),
     });
     // clang-format on
     return table;
@@ -153,7 +152,7 @@ LoadRow::Describe()
         Column("queue", &Row::queue, "",
             "The node with the longest queueing delay at time_s. Empty if nothing waited."),
         Column("wait_s", &Row::wait, "s",
-            "Queueing delay at the node that the column queue names. For a core, disk or link, the "
+            "Queueing delay at the node named in the column queue. For a core, disk or link, the "
             "delay is how long a new task or packet would have to wait, even if the run ends "
             "before then. For a broker's message queues (the kinds inbox and outbox), the delay is "
             "the age of the oldest message."),

@@ -151,7 +151,7 @@ ListArrivalKeys(const std::string& groups, const std::string& what)
             Form::TEXT,
             "",
             "A file with the times of the " + what +
-                " in seconds, one per line. This key applies only with arrivals: recorded.")
+                " in seconds, one per line. This key applies only with `arrivals: recorded`.")
             .As(Shape::FILE),
         OwnParameters(groups + "[].parameters", "the arrival process plug-in"),
     };

@@ -40,17 +40,19 @@ DescribeServe()
     // clang-format off
     section.keys = {
         Structure("serve.mqtt", Shape::RULES, "a list of ports such as [{ node: guest1 }]",
-            "Ports through which real MQTT clients reach a simulated broker. The entries match the "
-            "port numbers of the option --mqtt in order. Default: one entry per port number, each "
-            "with its own simulated node (guest1, guest2 …) that stands in for the real clients."),
+            "Ports through which real MQTT clients reach a simulated broker. The first entry "
+            "configures the first port given with the option --mqtt, and so on. Default: one entry "
+            "per port number, each with its own simulated node (guest1, guest2 …) that stands in "
+            "for the real clients."),
         Own("serve.mqtt[].node", Form::TEXT, "guest1", node),
         Own("serve.mqtt[].broker", Form::TEXT, "broker",
             "Simulated broker that real clients reach through this port. A wildcard pattern opens "
             "one port per matching broker."),
         Structure("serve.fabric", Shape::RULES, "a list of ports such as [{ peer: peer1.org1 }]",
             "Ports through which real Fabric SDKs reach a simulated peer and its gateway service. "
-            "The entries match the port numbers of the option --fabric in order. Default: one port "
-            "per peer, with the simulated node guest1 standing in for all real clients."),
+            "The first entry configures the first port given with the option --fabric, and so on. "
+            "Default: one port per peer, with the simulated node guest1 standing in for all real "
+            "clients."),
         Own("serve.fabric[].node", Form::TEXT, "guest1", node),
         Own("serve.fabric[].peer", Form::TEXT, "peer*",
             "Simulated peer that real clients reach through this port. A wildcard pattern opens "
@@ -64,7 +66,7 @@ DescribeServe()
             .Optional(),
         Own("serve.warmUp", Form::TIME, "0s",
             "Warm-up time, which is simulated as fast as possible rather than in real time, before "
-            "the ports open to real programs. With a ledger, this time starts once the chaincode "
+            "the ports open to real programs. With a ledger, the warm-up begins once the chaincode "
             "can be invoked."),
         Own("serve.maxLag", Form::TIME, "50ms",
             "Maximum lag of the simulation behind wall-clock time. A greater lag causes a warning "
@@ -148,8 +150,9 @@ GuestRow::Describe()
             "Protocol of the port: mqtt, fabric (a peer), orderer or ca."),
         Column("node", &Row::node, "",
             "The simulated node (a guest node) that stands in for the real program."),
-        Column("server", &Row::server, "", "The server that the connection leads to, or the word "
-                                           "real for a real broker."),
+        Column("server", &Row::server, "", "The simulated server that the real program connected "
+                                           "to. The value is real if the connection was forwarded "
+                                           "to a real broker."),
         Column("opened_s", &Row::opened, "s", "When the connection was opened."),
         Column("ended_s", &Row::ended, "s", "When the connection ended."),
         Column("end", &Row::end, "",

@@ -107,8 +107,8 @@ DescribeQueue()
             "The queue broker discarded records that the partition's new leader does not have.", {
             {"count", "Number of records."}}},
         {"rebalanced",
-            "The message queue's consumer was assigned topic partitions in a rebalance of its "
-            "group. If the consumer is a device, its first assignment produces no event.", {
+            "A rebalance of a consumer group assigned topic partitions to this consumer of the "
+            "message queue. A device's initial assignment produces no event.", {
             {"count", "Number of partitions."}}},
         {"records-lost",
             "Number of records that the message queue acknowledged, but that are missing from the "
@@ -165,7 +165,7 @@ DescribeStreaming()
         {"stream-ended", "The camera's stream ended.", {
             {"cause", "The reason."}}},
         {"replay-token",
-            "The application started to play streams with the tokens of other viewers."},
+            "The application started to watch video streams with other viewers' access tokens."},
         {"token-stolen",
             "The attacker used a viewer's access token before the viewer did. The column detail "
             "names the stream."},
@@ -181,8 +181,8 @@ StreamRow::Describe()
     using Row = StreamRow;
     // clang-format off
     static const auto table = DescribeTable("streams", ResultTable::Join::APPEND,
-        "One row for each time that a viewer requests a live video stream (a viewing). A time "
-        "column is empty if the viewing did not reach the stage that the column records.", {
+        "One row for each time that a viewer requests a live video stream (a viewing). The "
+        "timestamp of a stage is empty if the viewing did not reach that stage.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("viewer", &Row::viewer, "", "The viewer's node."),
         Column("stream", &Row::stream, "", "Name of the stream."),
@@ -194,8 +194,8 @@ StreamRow::Describe()
         Column("end_s", &Row::end, "s", "When the viewer left or the viewing failed."),
         Column("latency_s", &Row::latency, "s", "Time from start_s to shown_s."),
         Column("behind_s", &Row::behind, "s",
-            "Lag behind the camera: the time from the capture of the last frame shown until its "
-            "display."),
+            "Lag behind the camera: the age of the last displayed frame when the player displayed "
+            "it."),
         Column("stalls", &Row::stalls, "", "How often playback stalled."),
         Column("stalled_s", &Row::stalled, "s", "Total duration of the stalls."),
         Column("missed", &Row::missed, "",

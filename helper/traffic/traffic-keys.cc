@@ -112,10 +112,10 @@ TelemetryRow::Describe()
             "for a free slot in its in-flight window, and for TCP retransmissions."),
         Column("in_broker_s", &Row::inBroker, "s",
             "Second stage of the latency: from the message's arrival at the broker until a broker "
-            "sends it to the subscriber. If the message is sent more than once, the last time "
-            "counts. This stage includes forwarding over bridges and the time in the broker's "
-            "queue for the subscriber. The stage also includes waiting for the broker's CPU, for "
-            "an offline subscriber, or for a QoS 2 PUBREL."),
+            "sends it to the subscriber. If the broker sends the message more than once, the stage "
+            "ends with the last transmission. This stage includes forwarding over bridges and the "
+            "time in the broker's queue for the subscriber. The stage also includes waiting for "
+            "the broker's CPU, for an offline subscriber, or for a QoS 2 PUBREL."),
         Column("to_subscriber_s", &Row::toSubscriber, "s",
             "Third stage of the latency: from when the broker sends the message until the "
             "subscriber's application receives it. At QoS 2, this stage includes the round trip "

@@ -35,8 +35,8 @@ DescribeWorkload()
         Structure("workload.gateways", Shape::TEXTS,
             "a list of peers such as [peer1.org1, peer1.org2]",
             "Gateway peers, to which the clients are assigned round-robin. Default: all peers, "
-            "alternating between the organizations. With a Caliper benchmark file or workload "
-            "module, the default is peer1 of the first organization."),
+            "with consecutive clients in different organizations. With a Caliper benchmark file or "
+            "workload module, the default is peer1 of the first organization."),
         Own("workload.identities", Form::COUNT, "100000",
             "Maximum number of client identities. If there are more clients than identities, the "
             "clients share the identities round-robin. Default with a Caliper benchmark file or "
@@ -95,10 +95,10 @@ DescribeWorkload()
             "chaincode, or an entry of workload.operations."),
         Structure("workload.rounds[].operations", Shape::OWN,
             "operations with their weights, instead of one operation",
-            "Alternative to operation: a random mix of operations, each with its weight."),
+            "Alternative to the key operation: a random mix of operations, each with its weight."),
         Own("workload.rounds[].module", Form::TEXT, "",
-            "Alternative to operation: a Caliper workload module in JavaScript that sends the "
-            "round's transactions. The path is relative to workload.workspace."),
+            "Alternative to the key operation: a Caliper workload module in JavaScript that sends "
+            "the round's transactions. The path is relative to workload.workspace."),
         Structure("workload.rounds[].arguments", Shape::OWN, "a map of arguments",
             "Values of the ${argument:NAME} placeholders in the round's operations. If the round "
             "uses a Caliper workload module, the module receives these values as its "
@@ -112,7 +112,7 @@ DescribeWorkload()
             "Alternative to txNumber: how long the round sends transactions, in seconds or with a "
             "unit."),
         Own("workload.rounds[].txPerTurn", Form::COUNT, "1",
-            "Number of transactions that a worker sends at once.").UpTo(10'000),
+            "Number of transactions that a worker sends as one batch.").UpTo(10'000),
         Structure("workload.rounds[].rateControl", Shape::OWN, "a map of type and opts",
             "Rate controller, which decides when transactions are sent. It has the fields type and "
             "opts, as in Caliper."),
@@ -142,12 +142,12 @@ DescribeWorkload()
             "runs for this long without returning control to the "
             "simulator.").AtLeast(MilliSeconds(100)).Optional(),
         Structure("workload.modules", Shape::OWN, "a map",
-            "Operations that the simulator sends in place of Caliper workload modules, keyed by "
-            "the module's path. A replaced module is not run, so it needs no Node.js. A "
-            "replacement is the name of an operation, a YAML map, or a list of such maps. Each map "
-            "must have a field named operation or operations. A map may also have the fields "
-            "readOnly, txPerTurn, prepare (a round that runs first, to prepare data) and when (the "
-            "map applies only to rounds with these arguments)."),
+            "Replacements for Caliper workload modules, keyed by the module's path. The simulator "
+            "sends the replacement's operations instead of running the module, so Node.js is not "
+            "needed. A replacement is an operation's name, a map, or a list of maps. Each map must "
+            "have a field named operation or operations. A map may also have the fields readOnly, "
+            "txPerTurn, prepare (a round that runs first, to prepare data) and when (the arguments "
+            "that a round must have for the map to apply)."),
         Structure("workload.operations", Shape::NAMED, "a map of operations by name",
             "Named chaincode calls (operations) that workload rounds can invoke, in addition to "
             "the chaincode's predefined operations."),
@@ -166,9 +166,9 @@ DescribeWorkload()
             "the transaction.").Optional(),
         Structure("workload.operations.*.endorsers", Shape::NAMES,
             "a list of MSP IDs such as [Org1MSP]",
-            "MSP IDs of the organizations that endorse the transaction. A gateway sends a query to "
-            "one of these organizations. Default: the organizations that the endorsement policy "
-            "requires.").Optional(),
+            "MSP IDs of the organizations that endorse the transaction. If the operation is a "
+            "query, the gateway peer sends it to only one of these organizations. Default: the "
+            "organizations that the endorsement policy requires.").Optional(),
         Own("workload.operations.*.chaincode", Form::TEXT, "",
             "Name of the chaincode that the operation calls (see fabric.chaincodes). Default: the "
             "chaincode set by fabric.chaincode."),

@@ -50,9 +50,9 @@ Host::GetTypeId()
             .AddAttribute(
                 "Speed",
                 "Speed of each core, relative to the machine on which the crypto profile's CPU "
-                "times were measured. The speed must be greater than 0. At speed 2, a task takes "
-                "half as long as at speed 1. If you change the speed during a run through the C++ "
-                "API, only tasks submitted afterward are affected.",
+                "times were measured. At speed 2, a task takes half as long as at speed 1. If you "
+                "change the speed during a run through the C++ API, only tasks submitted afterward "
+                "are affected.",
                 DoubleValue(1.0),
                 MakeDoubleAccessor(&Host::m_speed),
                 MakeDoubleChecker<double>(1e-6, 1e6))

@@ -28,8 +28,8 @@ QuorumVerification::GetTypeId()
             .AddConstructor<QuorumVerification>()
             .AddAttribute("Witnesses",
                           "For the strategy quorum: the number of other devices (witnesses) that a "
-                          "sender asks to confirm a public key. If the scenario has fewer devices "
-                          "than this, the sender asks all other devices.",
+                          "sender asks to confirm a public key. If there are fewer other devices, "
+                          "the sender asks all of them.",
                           UintegerValue(16),
                           MakeUintegerAccessor(&QuorumVerification::m_count),
                           MakeUintegerChecker<uint32_t>(1));

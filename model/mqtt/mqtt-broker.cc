@@ -82,30 +82,28 @@ MqttBroker::GetTypeId()
             .AddAttribute(
                 "PacketCost",
                 "CPU time for the broker to process and answer a client's packet. The default "
-                "already includes the CPU time of socket calls; if the host's crypto profile gives "
-                "a higher CPU time for socket calls, the higher time applies. If you set this key, "
-                "the host's CPU time for socket calls is added to your value. The default is "
-                "1/37,000 s (the time to receive and deliver a message) minus 1/81,000 s (the time "
-                "to deliver it). Source: EMQX, 'Open MQTT Benchmarking Comparison: MQTT Brokers in "
-                "2023', in which Mosquitto 2.0.15 on AWS c5.4xlarge, with QoS 1 and 16 B payloads, "
-                "saturates at 37,000 messages/s point to point and at 81,000 messages/s in a "
-                "fan-out.",
+                "includes the CPU time of socket calls, but is raised if socket calls take longer "
+                "in the host's crypto profile. If you set this key, the simulator adds the CPU "
+                "time of socket calls to your value. The default is 1/37,000 s (the time to "
+                "receive and deliver a message) minus 1/81,000 s (the time to deliver it). Source: "
+                "EMQX, 'Open MQTT Benchmarking Comparison: MQTT Brokers in 2023', in which "
+                "Mosquitto 2.0.15 on AWS c5.4xlarge, with QoS 1 and 16 B payloads, saturates at "
+                "37,000 messages/s point to point and at 81,000 messages/s in a fan-out.",
                 TimeValue(NanoSeconds(MqttCostModel::PUBLISHED_PACKET)),
                 MakeTimeAccessor(&MqttBroker::m_packetCost),
                 MakeTimeChecker(Time(0)))
             .AddAttribute("DeliveryCost",
                           "CPU time for the broker to send a PUBLISH to one subscriber and process "
-                          "its PUBACK. The CPU time of socket calls is included in the default, "
-                          "but is added to a value that you set, as for mqtt.packetCost. The "
-                          "default is 1/81,000 s, from the EMQX benchmark that is cited for "
+                          "its PUBACK. The default includes the CPU time of socket calls. If you "
+                          "set this key, the simulator adds that time to your value. The default "
+                          "is 1/81,000 s, from the EMQX benchmark that is cited for "
                           "mqtt.packetCost.",
                           TimeValue(NanoSeconds(MqttCostModel::PUBLISHED_DELIVERY)),
                           MakeTimeAccessor(&MqttBroker::m_deliveryCost),
                           MakeTimeChecker(Time(0)))
             .AddAttribute("ConnectCost",
                           "CPU time that the broker spends on a CONNECT in addition to "
-                          "mqtt.packetCost, for accepting the connection and setting up the "
-                          "session.",
+                          "mqtt.packetCost, to set up the client's session.",
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&MqttBroker::m_connectCost),
                           MakeTimeChecker(Time(0)))
@@ -146,7 +144,7 @@ MqttBroker::GetTypeId()
                           "additional messages are queued. 0: no limit. If an MQTT 5 client sends "
                           "a Receive Maximum, that value overrides this key. How strictly the "
                           "limit is enforced depends on the mosquitto release (mqtt.mosquitto). "
-                          "Default: mosquitto 2.0, max_inflight_messages.",
+                          "Source: mosquitto 2.0, max_inflight_messages.",
                           UintegerValue(20),
                           MakeUintegerAccessor(&MqttBroker::m_maxInflight),
                           MakeUintegerChecker<uint32_t>())
@@ -154,13 +152,13 @@ MqttBroker::GetTypeId()
                           "Maximum number of QoS 1 and 2 messages queued for a client; additional "
                           "messages are dropped. QoS 0 messages are dropped while this many "
                           "packets are waiting to be written to the client's socket. 0: no limit. "
-                          "Default: mosquitto 2.0, max_queued_messages.",
+                          "Source: mosquitto 2.0, max_queued_messages.",
                           UintegerValue(1000),
                           MakeUintegerAccessor(&MqttBroker::m_maxQueued),
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute("MaxQueuedBytes",
                           "Maximum total size of the payloads queued for a client [B]. This limit "
-                          "applies in addition to mqtt.maxQueuedMessages. 0: no limit. Default: "
+                          "applies in addition to mqtt.maxQueuedMessages. 0: no limit. Source: "
                           "mosquitto 2.0, max_queued_bytes.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&MqttBroker::m_maxQueuedBytes),
@@ -193,21 +191,21 @@ MqttBroker::GetTypeId()
             .AddAttribute(
                 "ReceiveMaximum",
                 "Messages of QoS 2 that a client of version 5.0 may have in flight to the broker "
-                "(MQTT 5.0, 3.2.2.3.3). Default: mosquitto 2.0, max_inflight_messages.",
+                "(MQTT 5.0, 3.2.2.3.3). Source: mosquitto 2.0, max_inflight_messages.",
                 UintegerValue(20),
                 MakeUintegerAccessor(&MqttBroker::m_receiveMaximum),
                 MakeUintegerChecker<uint16_t>(1))
             .AddAttribute("MaxTopicAlias",
-                          "Topic aliases that a client may set up (MQTT 5.0, 3.2.2.3.8). "
-                          "Default: mosquitto 2.0, max_topic_alias.",
+                          "Topic aliases that a client may set up (MQTT 5.0, 3.2.2.3.8). Source: "
+                          "mosquitto 2.0, max_topic_alias.",
                           UintegerValue(10),
                           MakeUintegerAccessor(&MqttBroker::m_maxTopicAlias),
                           MakeUintegerChecker<uint16_t>())
             .AddAttribute(
                 "MaxKeepAlive",
-                "[s] The longest keep-alive; clients of version 5.0 that ask for "
-                "more, or for none, are told it (3.2.2.3.14). 0: no limit. Default: mosquitto "
-                "2.0, max_keepalive.",
+                "[s] The longest keep-alive; clients of version 5.0 that ask for more, or for "
+                "none, are told it (3.2.2.3.14). 0: no limit. Source: mosquitto 2.0, "
+                "max_keepalive.",
                 UintegerValue(65535),
                 MakeUintegerAccessor(&MqttBroker::m_maxKeepAlive),
                 MakeUintegerChecker<uint16_t>())
@@ -239,9 +237,8 @@ MqttBroker::GetTypeId()
                           MakePointerAccessor(&MqttBroker::m_access),
                           MakePointerChecker<MqttAccessControl>())
             .AddAttribute("SysInterval",
-                          "How often the $SYS topics are published while somebody subscribes "
-                          "to one; 0: only on subscription. Default: mosquitto 2.0, "
-                          "sys_interval.",
+                          "How often the $SYS topics are published while somebody subscribes to "
+                          "one; 0: only on subscription. Source: mosquitto 2.0, sys_interval.",
                           TimeValue(Seconds(10)),
                           MakeTimeAccessor(&MqttBroker::m_sysInterval),
                           MakeTimeChecker(Time(0)))
@@ -249,7 +246,7 @@ MqttBroker::GetTypeId()
                           "Whether the broker saves retained messages and persistent sessions, "
                           "with their subscriptions and messages, to disk every "
                           "mqtt.autosaveInterval. After a crash, the broker restores the last "
-                          "saved state. Default: mosquitto 2.0, persistence.",
+                          "saved state. Source: mosquitto 2.0, persistence.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&MqttBroker::m_persistence),
                           MakeBooleanChecker())
@@ -257,7 +254,7 @@ MqttBroker::GetTypeId()
                           "Interval at which a broker with mqtt.persistence saves its state, "
                           "starting when the broker starts. As in mosquitto, the actual interval "
                           "is 1 s longer than this value. 0: the broker never saves while it runs. "
-                          "Default: mosquitto 2.0, autosave_interval.",
+                          "Source: mosquitto 2.0, autosave_interval.",
                           TimeValue(Seconds(1800)),
                           MakeTimeAccessor(&MqttBroker::m_autosaveInterval),
                           MakeTimeChecker(Time(0)))

@@ -56,14 +56,14 @@ ArrivalSchedule::GetTypeId()
                           MakeTimeAccessor(&ArrivalSchedule::m_jitter),
                           MakeTimeChecker(Time()))
             .AddAttribute("BurstLength",
-                          "Mean duration of a burst of messages or requests. This key applies only "
-                          "with arrivals: bursts.",
+                          "Mean duration of a burst. This key applies only with `arrivals: "
+                          "bursts`.",
                           TimeValue(Minutes(1)),
                           MakeTimeAccessor(&ArrivalSchedule::m_burstLength),
                           MakeTimeChecker(MicroSeconds(1)))
             .AddAttribute("Pause",
-                          "Mean pause between two bursts of messages or requests. This key applies "
-                          "only with arrivals: bursts.",
+                          "Mean pause between two bursts. This key applies only with `arrivals: "
+                          "bursts`.",
                           TimeValue(Minutes(9)),
                           MakeTimeAccessor(&ArrivalSchedule::m_pause),
                           MakeTimeChecker(Time()));

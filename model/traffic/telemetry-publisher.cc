@@ -57,9 +57,9 @@ TelemetryPublisher::GetTypeId()
                           // An MQTT packet holds at most 268,435,455 B (MQTT 3.1.1, 2.2.3).
                           MakeUintegerChecker<uint64_t>(ID_SIZE, 268000000))
             .AddAttribute("Qos",
-                          "MQTT quality of service (QoS) of the messages. In a scenario, the "
-                          "default is mqtt.qos. The client uses a persistent session at QoS 1 and "
-                          "2, and a clean session at QoS 0.",
+                          "MQTT quality of service (QoS) of the messages. Default: the scenario's "
+                          "mqtt.qos. The client uses a persistent session at QoS 1 and 2, and a "
+                          "clean session at QoS 0.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&TelemetryPublisher::m_qos),
                           MakeUintegerChecker<uint8_t>(0, 2))

@@ -47,10 +47,8 @@ WorkloadRun::GetTypeId()
             .AddAttribute("LoopTime",
                           "CPU time of one iteration of a worker's event loop, which passes one "
                           "transaction to a client [s]. This time excludes the client's own work "
-                          "on the transaction. The value must be above 0; otherwise simulated time "
-                          "would not advance under a rate controller that never sleeps. The "
-                          "default is an estimate for an iteration of the Node.js event loop that "
-                          "does almost no work.",
+                          "on the transaction. The default is an estimate for an iteration of the "
+                          "Node.js event loop that does almost no work.",
                           TimeValue(MicroSeconds(10)),
                           MakeTimeAccessor(&WorkloadRun::m_loopTime),
                           MakeTimeChecker(NanoSeconds(1)))

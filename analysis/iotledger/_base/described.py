@@ -150,7 +150,7 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
         "section fabric": {
             "node": "a client",
             "fields": "until",
-            "help": "A client submits every valid transaction a second time.",
+            "help": "A client resubmits every valid transaction that it finds in a block.",
         },
         "section keyVerification": {
             "node": "",
@@ -242,8 +242,8 @@ TABLES: dict[str, dict[str, Any]] = {
     },
     "blocks": {
         "row": (
-            "One row per block, in order of channel and number. A time column is empty if the block did not reach"
-            " the stage that the column records."),
+            "One row per block, in order of channel and number. The timestamp of a stage is empty if the block "
+            "did not reach that stage."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -258,7 +258,7 @@ TABLES: dict[str, dict[str, Any]] = {
                 "integer", "",
                 "Number of transactions in the block, including invalid ones and those sent by real programs "
                 "through iot-ledger serve."),
-            "bytes": ("integer", "B", "Size of the block at a peer."),
+            "bytes": ("integer", "B", "Size of the block as a peer stores it."),
             "cut_s": ("real", "s", "When the leading orderer cut the block."),
             "agreed_s": ("real", "s", "Earliest time at which any orderer knew that the block had reached consensus."),
             "first_commit_s": ("real", "s", "When the first peer had committed the block."),
@@ -365,9 +365,8 @@ TABLES: dict[str, dict[str, Any]] = {
         "row": (
             "One row for each call of node.record by a device program. After the fixed columns, there is one "
             "column for each keyword argument that programs pass to node.record. Omitted keywords leave empty "
-            "cells, and booleans are 0 or 1. A keyword's column has the type text if any of its cells is not a "
-            "number in the simulator's own format. For example, a cell with open, NA, 007 or 1.50 makes the "
-            "column text."),
+            "cells, and booleans are 0 or 1. A keyword's column has the type text if any cell is not a number "
+            "(open, NA), or is a number in an unusual notation (007, 1.50, +1)."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -410,9 +409,9 @@ TABLES: dict[str, dict[str, Any]] = {
                 "the read set, so the peers may have read different values."),
             "difference": (
                 "text", "",
-                "Kind of the first difference between the two endorsers' results. The kinds are checked in this "
-                "order: read-version, range-results, status, written-value or private-hash, written-keys, "
-                "key-policy, read-keys, range-bounds, event, response, chaincode-version, other."),
+                "The part in which the two endorsers' results differ. If several parts differ, the cell names the"
+                " first in this order: read-version, range-results, status, written-value or private-hash, "
+                "written-keys, key-policy, read-keys, range-bounds, event, response, chaincode-version, other."),
             "namespace": (
                 "text", "",
                 "The chaincode that owns the key. Empty if the difference is in a status, an event or a response."),
@@ -421,19 +420,20 @@ TABLES: dict[str, dict[str, Any]] = {
                 "text", "",
                 "Where the results differ: the key, the start key of the range query, or the name of the "
                 "chaincode event. The text is escaped as in conflicts.csv and clipped to 200 bytes. A key in a "
-                "private data collection appears as its hash, unless it is an argument of the call."),
+                "private data collection appears as its hash, unless the client passed the key as an argument to "
+                "the chaincode."),
             "peer": ("text", "", "The peer that executed the proposal first."),
-            "height": ("integer", "", "Number of blocks in the first peer's ledger when it executed the proposal."),
+            "height": (
+                "integer", "",
+                "Ledger height of the peer in the column peer, when that peer executed the proposal."),
             "value": (
                 "text", "",
-                "The differing value, version, status or policy on the first peer, or a key that only this peer "
-                "used. At most 80 bytes around the first difference are shown, escaped as in the column key."),
+                "What differs in the result of the peer in the column peer: a value, version, status or policy, "
+                "or a key that only this peer used. The cell shows at most 80 bytes around the first difference, "
+                "escaped as in conflicts.csv."),
             "other_peer": ("text", "", "The peer whose result differs."),
-            "other_height": ("integer", "", "Number of blocks in the other peer's ledger."),
-            "other_value": (
-                "text", "",
-                "What the disagreeing peer (the column other_peer) has in place of the content of the column "
-                "value."),
+            "other_height": ("integer", "", "Ledger height of the disagreeing peer (other_peer)."),
+            "other_value": ("text", "", "Same as the column value, but for the disagreeing peer (other_peer)."),
             "differences": ("integer", "", "Total number of differences between the two results."),
         },
     },
@@ -459,20 +459,20 @@ TABLES: dict[str, dict[str, Any]] = {
                 "in this column and in the columns after it."),
             "peer": (
                 "text", "",
-                "The other end of a connection. An identifier that a spreadsheet might interpret as a formula is "
-                "prefixed with the word client."),
+                "The other end of a connection. If a spreadsheet could mistake the identifier for a formula, the "
+                "cell starts with the word client."),
             "channel": (
                 "text", "",
-                "Channel of the ledger. A name that a spreadsheet might interpret as a formula is prefixed with "
-                "the word channel."),
+                "Channel of the ledger. If a spreadsheet could mistake the name for a formula, the cell starts "
+                "with the word channel."),
             "round": ("text", "", "Label of the round, as in transactions.csv."),
             "count": ("integer", "", "A count whose meaning depends on the event, such as a number of lost messages."),
             "seconds": ("real", "s", "A duration whose meaning depends on the event, such as a recovery time."),
             "code": ("text", "", "Validation code or gRPC status of a transaction."),
             "cause": (
                 "text", "",
-                "Reason or error message. A text that a spreadsheet might interpret as a formula is prefixed with"
-                " the word reason."),
+                "Reason or error message. If a spreadsheet could mistake the text for a formula, the cell starts "
+                "with the word reason."),
         },
     },
     "guests": {
@@ -485,7 +485,10 @@ TABLES: dict[str, dict[str, Any]] = {
             "connection": ("integer", "", "Number of the connection in order of opening, from 1."),
             "protocol": ("text", "", "Protocol of the port: mqtt, fabric (a peer), orderer or ca."),
             "node": ("text", "", "The simulated node (a guest node) that stands in for the real program."),
-            "server": ("text", "", "The server that the connection leads to, or the word real for a real broker."),
+            "server": (
+                "text", "",
+                "The simulated server that the real program connected to. The value is real if the connection was"
+                " forwarded to a real broker."),
             "opened_s": ("real", "s", "When the connection was opened."),
             "ended_s": ("real", "s", "When the connection ended."),
             "end": (
@@ -523,7 +526,8 @@ TABLES: dict[str, dict[str, Any]] = {
                 " failed."),
             "attempts": (
                 "integer", "",
-                "Number of connection attempts that the client made since its previous row in this table."),
+                "Number of the client's connection attempts since its last completed handshake, or since the run "
+                "started."),
         },
     },
     "load": {
@@ -552,10 +556,9 @@ TABLES: dict[str, dict[str, Any]] = {
             "queue": ("text", "", "The node with the longest queueing delay at time_s. Empty if nothing waited."),
             "wait_s": (
                 "real", "s",
-                "Queueing delay at the node that the column queue names. For a core, disk or link, the delay is "
-                "how long a new task or packet would have to wait, even if the run ends before then. For a "
-                "broker's message queues (the kinds inbox and outbox), the delay is the age of the oldest "
-                "message."),
+                "Queueing delay at the node named in the column queue. For a core, disk or link, the delay is how"
+                " long a new task or packet would have to wait, even if the run ends before then. For a broker's "
+                "message queues (the kinds inbox and outbox), the delay is the age of the oldest message."),
         },
     },
     "messages": {
@@ -588,10 +591,10 @@ TABLES: dict[str, dict[str, Any]] = {
     },
     "operations": {
         "row": (
-            "One row per operation of the key verification protocols, and one per accepted or refused attempt of "
-            "an attacker node. The five stages (keygen_s, crypto_s, network_s, broker_s and device_s) add up to "
-            "the latency exactly. The stages are measured along the operation's critical path, which is the chain"
-            " of messages that finished last."),
+            "One row per operation of the key verification protocols, and one per attack attempt that was "
+            "accepted or refused. The five stages (keygen_s, crypto_s, network_s, broker_s and device_s) add up "
+            "to the latency exactly. The stages are measured along the operation's critical path, which is the "
+            "chain of messages that finished last."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -602,11 +605,13 @@ TABLES: dict[str, dict[str, Any]] = {
                 " a key), datasend (a sender sends encrypted data), topic-register, topic-subscribe, topic-send, "
                 "or the type of an attack."),
             "id": ("integer", "", "Number of the operation in order of start, from 1."),
-            "source": ("text", "", "The device that started the operation, or the attacker."),
+            "source": (
+                "text", "",
+                "The device that started the operation. For an attack, this column names the attacker."),
             "target": (
                 "text", "",
-                "The device or topic that the operation concerns, or the word all. For an attack, this column "
-                "names the victim."),
+                "The device or topic that the operation concerns; the word all means all devices. For an attack, "
+                "this column names the victim."),
             "devices": (
                 "integer", "",
                 "Number of devices that take part, including the source. For the operation topic-register, this "
@@ -621,12 +626,12 @@ TABLES: dict[str, dict[str, Any]] = {
                 "accepted or refused."),
             "keygen_s": (
                 "real", "s",
-                "Part of the latency spent generating key pairs (with the protocol SSCP, this includes the "
-                "broker's time)."),
+                "Part of the latency spent generating key pairs, on devices and, with the protocol SSCP, on the "
+                "broker."),
             "crypto_s": (
                 "real", "s",
-                "Part of the latency spent encrypting and decrypting (with the protocol SSCP, this includes the "
-                "broker's time)."),
+                "Part of the latency spent encrypting and decrypting, on devices and, with the protocol SSCP, on "
+                "the broker."),
             "network_s": (
                 "real", "s",
                 "Part of the latency spent in transit, including time queued in connections and time waiting for "
@@ -636,8 +641,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "replies": ("integer", "", "Number of answers that the sender received to its key verification request."),
             "mismatches": (
                 "integer", "",
-                "Number of answers that reported a different key, plus one if the sender's verification strategy "
-                "found a difference itself."),
+                "Number of answers that reported a key different from the sender's copy. A mismatch that the "
+                "sender detected itself also counts as one."),
             "bytes": (
                 "integer", "B",
                 "Bytes of the operation's MQTT packets (or TLS records) to and from the broker. If the broker "
@@ -658,8 +663,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "start_s": ("real", "s", "When the publisher called publish."),
             "latency_s": (
                 "real", "s",
-                "Time until the broker's acknowledgement or, with QoS 0, until the connection accepted the "
-                "message. Empty unless the outcome is ok."),
+                "Time from publishing until the broker's acknowledgement arrived or, with QoS 0, until the "
+                "connection accepted the message. Empty unless the outcome is ok."),
             "outcome": (
                 "text", "",
                 "How the publish ended: ok, refused, lost or unfinished (still in flight at the end of the run)."),
@@ -691,28 +696,28 @@ TABLES: dict[str, dict[str, Any]] = {
     },
     "requests": {
         "row": (
-            "One row per service request, in order of completion, with the time of each stage. A time column is "
-            "empty if the request did not reach the stage that the column records. If a request does not pass "
-            "through an MQTT gateway, the gateway's stages have a duration of zero. A request that is retried at "
-            "another device gets a new row."),
+            "One row per service request, in order of completion, with a timestamp for each stage. A timestamp is"
+            " empty if the request did not reach that stage. If a request does not pass through an MQTT gateway, "
+            "broker_s, gateway_s and forwarded_s equal start_s. A request that is retried at another device gets "
+            "a new row."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
             "id": ("text", "", "UUID of the request."),
-            "application": ("text", "", "The requesting application, gateway or device."),
+            "application": ("text", "", "The node that sent the request: an application, an MQTT gateway or a device."),
             "provider": ("text", "", "The device to which the request was sent. Empty if no device was found."),
             "service": ("text", "", "Name of the requested service. Empty if the request was not sent to any device."),
             "attempt": ("integer", "", "Number of the attempt, from 1."),
             "start_s": ("real", "s", "When the application started the request."),
             "broker_s": ("real", "s", "When the MQTT broker received the application's call."),
-            "gateway_s": ("real", "s", "When the gateway received the call."),
-            "forwarded_s": ("real", "s", "When the gateway's batch was full or timed out."),
+            "gateway_s": ("real", "s", "When the MQTT gateway received the application's call."),
+            "forwarded_s": ("real", "s", "When the MQTT gateway began to process the batch that contains the call."),
             "queried_s": (
                 "real", "s",
-                "When the ledger's service registry had confirmed to the application, or its gateway, that the "
-                "service exists."),
+                "When the application, or its MQTT gateway, had found the service in the ledger's service "
+                "registry."),
             "stored_s": ("real", "s", "When the request's off-chain data, if any, had been stored."),
-            "requested_s": ("real", "s", "When the request was endorsed, and submitted for ordering."),
+            "requested_s": ("real", "s", "When the endorsed request was submitted for ordering."),
             "request_ordered_s": ("real", "s", "When the orderers had agreed on the request's block."),
             "request_committed_s": ("real", "s", "When the first peer committed the request's block."),
             "request_notified_s": ("real", "s", "When the device received the request's chaincode event."),
@@ -722,11 +727,13 @@ TABLES: dict[str, dict[str, Any]] = {
                 "real", "s",
                 "When the device had carried out the request. If the device calls another service, this includes "
                 "the wait for that service's response."),
-            "responded_s": ("real", "s", "When the response was endorsed, and submitted for ordering."),
+            "responded_s": ("real", "s", "When the endorsed response was submitted for ordering."),
             "response_ordered_s": ("real", "s", "When the orderers had agreed on the response's block."),
             "response_committed_s": ("real", "s", "When the first peer committed the response's block."),
             "response_notified_s": ("real", "s", "When the application received the response's chaincode event."),
-            "response_fetched_s": ("real", "s", "When the application, or its gateway, had read the response."),
+            "response_fetched_s": (
+                "real", "s",
+                "When the application, or its MQTT gateway, had read the response from the ledger."),
             "delivered_s": ("real", "s", "When the response reached the application."),
             "latency_s": ("real", "s", "Time from start_s until the request ended, whatever its outcome."),
             "outcome": (
@@ -746,7 +753,7 @@ TABLES: dict[str, dict[str, Any]] = {
             "One row per server and sampling interval (results.interval), with the resource usage since the "
             "server's previous row. Nodes that are not servers have a single row at the end of the run. After "
             "3,600 samples, consecutive samples in which all servers were idle are merged into one row. When you "
-            "average rows, weight them by their duration."),
+            "average rows, weight them by the column measured_s."),
         "join": "by-time",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -755,8 +762,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "node": ("text", "", "Name of the node or process."),
             "role": (
                 "text", "",
-                "Role of the node. For a device that runs your own program, the role is the name of its group. "
-                "Rows with the role named system report a host's background load."),
+                "Role of the node. For a device that runs your own program, the role is the name of its device "
+                "group. Rows with the role named system report a host's background load."),
             "cpu_util": (
                 "real", "",
                 "CPU utilization of the host, from 0 to 1, including all other nodes and processes on that host."),
@@ -773,28 +780,28 @@ TABLES: dict[str, dict[str, Any]] = {
                 "CPU time of the node's own processes. Empty if the node has no process of its own."),
             "idle_j": (
                 "real", "J",
-                "Energy that the host consumes at its idle power, which it also draws while a program is down. "
-                "Empty if the idle power is unknown."),
+                "Energy that the host consumes at its idle power, even while the node's program is down. Empty if"
+                " the idle power is unknown."),
             "busy_j": (
                 "real", "J",
                 "Energy that busy cores consume in addition to idle_j. On a shared host, busy_j and idle_j are "
                 "divided equally among the nodes. Empty if the power of a busy core is unknown."),
             "radio_j": (
                 "real", "J",
-                "Energy of the radio, computed from the link profile. Without a link profile, the value is "
-                "computed from the host's energy per byte, and excludes the energy that the radio spends "
-                "listening. Empty if neither a link profile nor the energy per byte is known."),
+                "Energy that the radio consumed, computed from the link profile. Without a link profile, the "
+                "value is computed from the energy per byte in the host's profile, and excludes listening. Empty "
+                "if neither profile gives the radio's energy."),
             "energy_j": ("real", "J", "Sum of idle_j, busy_j and radio_j. Empty unless idle_j and busy_j are known."),
             "measured_s": (
                 "real", "s",
-                "Length of the sampling interval, excluding time in which the simulation did nothing but wait for"
-                " a timeout to expire. Rows in which this length is 0 are left out of the reported averages."),
+                "Duration that the row covers, minus any time in which the run was idle and only waiting for a "
+                "timeout to expire. The reported averages exclude rows in which this value is 0."),
         },
     },
     "streams": {
         "row": (
-            "One row for each time that a viewer requests a live video stream (a viewing). A time column is empty"
-            " if the viewing did not reach the stage that the column records."),
+            "One row for each time that a viewer requests a live video stream (a viewing). The timestamp of a "
+            "stage is empty if the viewing did not reach that stage."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -808,7 +815,7 @@ TABLES: dict[str, dict[str, Any]] = {
             "latency_s": ("real", "s", "Time from start_s to shown_s."),
             "behind_s": (
                 "real", "s",
-                "Lag behind the camera: the time from the capture of the last frame shown until its display."),
+                "Lag behind the camera: the age of the last displayed frame when the player displayed it."),
             "stalls": ("integer", "", "How often playback stalled."),
             "stalled_s": ("real", "s", "Total duration of the stalls."),
             "missed": ("integer", "", "Number of frames that were dropped between the camera and the viewer."),
@@ -848,10 +855,10 @@ TABLES: dict[str, dict[str, Any]] = {
             "in_broker_s": (
                 "real", "s",
                 "Second stage of the latency: from the message's arrival at the broker until a broker sends it to"
-                " the subscriber. If the message is sent more than once, the last time counts. This stage "
-                "includes forwarding over bridges and the time in the broker's queue for the subscriber. The "
-                "stage also includes waiting for the broker's CPU, for an offline subscriber, or for a QoS 2 "
-                "PUBREL."),
+                " the subscriber. If the broker sends the message more than once, the stage ends with the last "
+                "transmission. This stage includes forwarding over bridges and the time in the broker's queue for"
+                " the subscriber. The stage also includes waiting for the broker's CPU, for an offline "
+                "subscriber, or for a QoS 2 PUBREL."),
             "to_subscriber_s": (
                 "real", "s",
                 "Third stage of the latency: from when the broker sends the message until the subscriber's "
@@ -862,9 +869,9 @@ TABLES: dict[str, dict[str, Any]] = {
     },
     "transactions": {
         "row": (
-            "One row per transaction or query of a simulated client, in order of completion. A time column is "
-            "empty if the transaction did not reach the stage that the column records. For a retried transaction,"
-            " submit_s and latency_s cover all attempts, and the other columns describe the last one."),
+            "One row per transaction or query of a simulated client, in order of completion. The timestamp of a "
+            "stage is empty if the transaction did not reach that stage. For a retried transaction, submit_s and "
+            "latency_s cover all attempts, and the other columns describe the last one."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -913,7 +920,7 @@ TABLES: dict[str, dict[str, Any]] = {
         "row": (
             "One row per endorsed transaction whose client received no commit status. Each row says whether the "
             "transaction is in the peers' ledgers at the end of the run. The table is written if the scenario has"
-            " faults, or if such a transaction failed before the run ended."),
+            " faults, or if a client received an error for such a transaction during the run."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -930,8 +937,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "outcome": (
                 "text", "",
                 "What happened to the transaction: committed if it is in a peer's ledger. Otherwise the outcome "
-                "is pending (the client was still waiting when the run ended), lost (Submit was acknowledged) or "
-                "refused (Submit failed)."),
+                "is pending (the client was still waiting when the run ended), lost (the Submit call was "
+                "acknowledged, but the transaction is in no ledger) or refused (the Submit call failed)."),
             "block": ("integer", "", "Number of the transaction's block. Empty unless the transaction was committed."),
             "validation": (
                 "text", "",
@@ -948,8 +955,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "add-consenter-missed": {
         "meaning": (
-            "The fault add-consenter was scheduled but not injected: the run ended before the fault's start time,"
-            " or there was no target to which the fault could apply. The column detail gives the reason."),
+            "The fault add-consenter was not injected: the run ended before the fault was due, or the fault had "
+            "no target. The column detail gives the reason."),
         "fields": {},
     },
     "add-consenter-refused": {
@@ -965,8 +972,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "alter-data-missed": {
         "meaning": (
-            "The fault alter-data was scheduled but not injected: the run ended before the fault's start time, or"
-            " there was no target to which the fault could apply. The column detail gives the reason."),
+            "The fault alter-data was not injected: the run ended before the fault was due, or the fault had no "
+            "target. The column detail gives the reason."),
         "fields": {},
     },
     "answer-missing": {
@@ -1001,8 +1008,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "commits-resumed": {
         "meaning": (
-            "A block was committed for the first time since the leading orderer crashed. If the leader changed "
-            "without a crash, the event marks the new leader's first block."),
+            "The first block after a crash of the leading orderer was committed. If the leader changed without a "
+            "crash, the event marks the new leader's first block."),
         "fields": {
             "channel": "The channel.",
             "seconds": (
@@ -1029,8 +1036,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "compromise-missed": {
         "meaning": (
-            "The fault compromise was scheduled but not injected: the run ended before the fault's start time, or"
-            " there was no target to which the fault could apply. The column detail gives the reason."),
+            "The fault compromise was not injected: the run ended before the fault was due, or the fault had no "
+            "target. The column detail gives the reason."),
         "fields": {},
     },
     "connection-limit": {
@@ -1057,8 +1064,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "consenter-added": {
         "meaning": (
-            "The orderer was added to a channel's consenters. The event is written when the administrator notices"
-            " the change, up to 1 s later."),
+            "The orderer was added to a channel's consenters. The event's timestamp can be up to 1 s later than "
+            "the change."),
         "fields": {
             "channel": "The channel.",
             "count": "Number of consenters after the change.",
@@ -1066,8 +1073,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "consenter-removed": {
         "meaning": (
-            "The orderer was removed from a channel's consenters. The event is written when the administrator "
-            "notices the change, up to 1 s later."),
+            "The orderer was removed from a channel's consenters. The event's timestamp can be up to 1 s later "
+            "than the change."),
         "fields": {
             "channel": "The channel.",
             "count": "Number of consenters after the change.",
@@ -1079,8 +1086,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "crash-missed": {
         "meaning": (
-            "The fault crash was scheduled but not injected: the run ended before the fault's start time, or "
-            "there was no target to which the fault could apply. The column detail gives the reason."),
+            "The fault crash was not injected: the run ended before the fault was due, or the fault had no "
+            "target. The column detail gives the reason."),
         "fields": {},
     },
     "data-refused": {
@@ -1101,8 +1108,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "degrade-missed": {
         "meaning": (
-            "The fault degrade was scheduled but not injected: the run ended before the fault's start time, or "
-            "there was no target to which the fault could apply. The column detail gives the reason."),
+            "The fault degrade was not injected: the run ended before the fault was due, or the fault had no "
+            "target. The column detail gives the reason."),
         "fields": {},
     },
     "eavesdropped": {
@@ -1115,8 +1122,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "expire-missed": {
         "meaning": (
-            "The fault expire was scheduled but not injected: the run ended before the fault's start time, or "
-            "there was no target to which the fault could apply. The column detail gives the reason."),
+            "The fault expire was not injected: the run ended before the fault was due, or the fault had no "
+            "target. The column detail gives the reason."),
         "fields": {},
     },
     "failed": {
@@ -1143,8 +1150,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "flood-missed": {
         "meaning": (
-            "The fault flood was scheduled but not injected: the run ended before the fault's start time, or "
-            "there was no target to which the fault could apply. The column detail gives the reason."),
+            "The fault flood was not injected: the run ended before the fault was due, or the fault had no "
+            "target. The column detail gives the reason."),
         "fields": {},
     },
     "flood-refused": {
@@ -1163,8 +1170,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "forge-endorsement-missed": {
         "meaning": (
-            "The fault forge-endorsement was scheduled but not injected: the run ended before the fault's start "
-            "time, or there was no target to which the fault could apply. The column detail gives the reason."),
+            "The fault forge-endorsement was not injected: the run ended before the fault was due, or the fault "
+            "had no target. The column detail gives the reason."),
         "fields": {},
     },
     "fork": {
@@ -1177,8 +1184,7 @@ EVENTS: dict[str, dict[str, Any]] = {
     "forked": {
         "meaning": (
             "A peer committed a block that differs from the one that the orderers agreed on. If the orderers "
-            "themselves have different versions of the block, the peer's block is compared with that of the first"
-            " orderer that has one."),
+            "themselves disagree, the reference is the first orderer that has a block with this number."),
         "fields": {
             "channel": "The channel.",
         },
@@ -1193,8 +1199,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "freeze-missed": {
         "meaning": (
-            "The fault freeze was scheduled but not injected: the run ended before the fault's start time, or "
-            "there was no target to which the fault could apply. The column detail gives the reason."),
+            "The fault freeze was not injected: the run ended before the fault was due, or the fault had no "
+            "target. The column detail gives the reason."),
         "fields": {},
     },
     "given-up": {
@@ -1245,14 +1251,14 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "link-down-missed": {
         "meaning": (
-            "The fault link-down was scheduled but not injected: the run ended before the fault's start time, or "
-            "there was no target to which the fault could apply. The column detail gives the reason."),
+            "The fault link-down was not injected: the run ended before the fault was due, or the fault had no "
+            "target. The column detail gives the reason."),
         "fields": {},
     },
     "load-began": {
         "meaning": (
-            "The ledger's startup is complete, and the chaincode can now be invoked. The times of faults are "
-            "measured from this event."),
+            "The ledger's startup is complete, and the chaincode can now be invoked. Faults that have the field "
+            "node are timed from this event."),
         "fields": {},
     },
     "log": {
@@ -1313,8 +1319,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "partition-missed": {
         "meaning": (
-            "The fault partition was scheduled but not injected: the run ended before the fault's start time, or "
-            "there was no target to which the fault could apply. The column detail gives the reason."),
+            "The fault partition was not injected: the run ended before the fault was due, or the fault had no "
+            "target. The column detail gives the reason."),
         "fields": {},
     },
     "partition-offline": {
@@ -1354,8 +1360,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "rebalanced": {
         "meaning": (
-            "The message queue's consumer was assigned topic partitions in a rebalance of its group. If the "
-            "consumer is a device, its first assignment produces no event."),
+            "A rebalance of a consumer group assigned topic partitions to this consumer of the message queue. A "
+            "device's initial assignment produces no event."),
         "fields": {
             "count": "Number of partitions.",
         },
@@ -1403,8 +1409,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "remove-consenter-missed": {
         "meaning": (
-            "The fault remove-consenter was scheduled but not injected: the run ended before the fault's start "
-            "time, or there was no target to which the fault could apply. The column detail gives the reason."),
+            "The fault remove-consenter was not injected: the run ended before the fault was due, or the fault "
+            "had no target. The column detail gives the reason."),
         "fields": {},
     },
     "remove-consenter-refused": {
@@ -1415,7 +1421,7 @@ EVENTS: dict[str, dict[str, Any]] = {
         },
     },
     "replay": {
-        "meaning": "The client started to submit every valid transaction once more.",
+        "meaning": "The client started a replay attack: it resubmits every valid transaction that it finds in a block.",
         "fields": {},
     },
     "replay-accepted": {
@@ -1428,8 +1434,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "replay-missed": {
         "meaning": (
-            "The fault replay was scheduled but not injected: the run ended before the fault's start time, or "
-            "there was no target to which the fault could apply. The column detail gives the reason."),
+            "The fault replay was not injected: the run ended before the fault was due, or the fault had no "
+            "target. The column detail gives the reason."),
         "fields": {},
     },
     "replay-refused": {
@@ -1437,17 +1443,17 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {},
     },
     "replay-token": {
-        "meaning": "The application started to play streams with the tokens of other viewers.",
+        "meaning": "The application started to watch video streams with other viewers' access tokens.",
         "fields": {},
     },
     "replay-token-missed": {
         "meaning": (
-            "The fault replay-token was scheduled but not injected: the run ended before the fault's start time, "
-            "or there was no target to which the fault could apply. The column detail gives the reason."),
+            "The fault replay-token was not injected: the run ended before the fault was due, or the fault had no"
+            " target. The column detail gives the reason."),
         "fields": {},
     },
     "request-refused": {
-        "meaning": "The broker refused this client's request in the topic key protocol SSCP.",
+        "meaning": "The broker refused this client's request in the key verification protocol SSCP.",
         "fields": {
             "cause": "The reason.",
         },
@@ -1458,8 +1464,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "restart-missed": {
         "meaning": (
-            "The fault restart was scheduled but not injected: the run ended before the fault's start time, or "
-            "there was no target to which the fault could apply. The column detail gives the reason."),
+            "The fault restart was not injected: the run ended before the fault was due, or the fault had no "
+            "target. The column detail gives the reason."),
         "fields": {},
     },
     "revoke": {
@@ -1468,8 +1474,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "revoke-missed": {
         "meaning": (
-            "The fault revoke was scheduled but not injected: the run ended before the fault's start time, or "
-            "there was no target to which the fault could apply. The column detail gives the reason."),
+            "The fault revoke was not injected: the run ended before the fault was due, or the fault had no "
+            "target. The column detail gives the reason."),
         "fields": {},
     },
     "revoke-refused": {
@@ -1485,8 +1491,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "revoked-certificate-missed": {
         "meaning": (
-            "The fault revoked-certificate was scheduled but not injected: the run ended before the fault's start"
-            " time, or there was no target to which the fault could apply. The column detail gives the reason."),
+            "The fault revoked-certificate was not injected: the run ended before the fault was due, or the fault"
+            " had no target. The column detail gives the reason."),
         "fields": {},
     },
     "revoked-certificate-refused": {
@@ -1505,8 +1511,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "sybil-missed": {
         "meaning": (
-            "The fault sybil was scheduled but not injected: the run ended before the fault's start time, or "
-            "there was no target to which the fault could apply. The column detail gives the reason."),
+            "The fault sybil was not injected: the run ended before the fault was due, or the fault had no "
+            "target. The column detail gives the reason."),
         "fields": {},
     },
     "sybil-refused": {
@@ -1519,8 +1525,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "tamper-key-missed": {
         "meaning": (
-            "The fault tamper-key was scheduled but not injected: the run ended before the fault's start time, or"
-            " there was no target to which the fault could apply. The column detail gives the reason."),
+            "The fault tamper-key was not injected: the run ended before the fault was due, or the fault had no "
+            "target. The column detail gives the reason."),
         "fields": {},
     },
     "tampered-send-caught": {

@@ -146,8 +146,7 @@ FabricOrderer::GetTypeId()
             .AddConstructor<FabricOrderer>()
             .AddAttribute(
                 "Version",
-                "Fabric release to simulate: 2.4, 2.5 or 3.1. Where releases differ, the simulator "
-                "uses the behavior and defaults of this release.",
+                "Fabric release whose behavior and defaults are simulated: 2.4, 2.5 or 3.1.",
                 StringValue("2.4"),
                 MakeStringAccessor(&FabricOrderer::SetVersion, &FabricOrderer::GetVersion),
                 MakeStringChecker())

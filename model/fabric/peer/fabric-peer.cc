@@ -41,8 +41,8 @@ FabricPeer::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<FabricPeer>()
             .AddAttribute("Version",
-                          "Fabric release to simulate: 2.4, 2.5 or 3.1. Where releases differ, the "
-                          "simulator uses the behavior and defaults of this release.",
+                          "Fabric release whose behavior and defaults are simulated: 2.4, 2.5 or "
+                          "3.1.",
                           StringValue("2.4"),
                           MakeStringAccessor(&FabricPeer::SetVersion, &FabricPeer::GetVersion),
                           MakeStringChecker())

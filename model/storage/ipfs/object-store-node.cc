@@ -215,8 +215,8 @@ ObjectStoreNode::AddStorage(TypeId tid)
                       MakeUintegerAccessor(&ObjectStoreNode::m_watermark),
                       MakeUintegerChecker<uint32_t>(0, 100))
         .AddAttribute("CollectionPeriod",
-                      "Minimum time between two automatic garbage collections, and from the start "
-                      "of the run to the first collection (as in the IPFS implementation Kubo: "
+                      "Minimum interval between automatic garbage collections; the first interval "
+                      "begins at the start of the run (as in the IPFS implementation Kubo: "
                       "Datastore.GCPeriod).",
                       TimeValue(Hours(1)),
                       MakeTimeAccessor(&ObjectStoreNode::m_collectionPeriod),

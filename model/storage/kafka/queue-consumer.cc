@@ -74,9 +74,9 @@ QueueConsumer::AddGroup(TypeId tid)
                       MakeStringChecker())
         .AddAttribute("SessionTimeout",
                       "Time without a heartbeat after which a consumer is removed from its group "
-                      "[s]. The queue's brokers accept only timeouts between their ns-3 attributes "
-                      "GroupMinSessionTimeout and GroupMaxSessionTimeout (by default, 6 s and 30 "
-                      "min). Source: Kafka 3.9, session.timeout.ms.",
+                      "[s]. By default, the queue's brokers accept timeouts from 6 s to 30 min "
+                      "(their ns-3 attributes GroupMinSessionTimeout and GroupMaxSessionTimeout). "
+                      "Source: Kafka 3.9, session.timeout.ms.",
                       TimeValue(Seconds(45)),
                       MakeTimeAccessor(&QueueConsumer::m_sessionTimeout),
                       MakeTimeChecker(MilliSeconds(1)))

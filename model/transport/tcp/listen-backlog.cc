@@ -64,13 +64,14 @@ ListenBacklog::GetTypeId()
             .AddConstructor<ListenBacklog>()
             .AddAttribute("Size",
                           "The backlog that the server gives to listen(2); Linux lets one "
-                          "connection more wait. Default: mosquitto 2.0, src/net.c.",
+                          "connection more wait. Source: mosquitto 2.0, src/net.c.",
                           UintegerValue(100),
                           MakeUintegerAccessor(&ListenBacklog::m_size),
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute("AcceptCost",
-                          "CPU time to accept a connection from the listen backlog. Default: "
-                          "mosquitto 2.0.11 on an AMD EPYC, measured by tools/record_storm.py.",
+                          "CPU time to accept a connection from the listen backlog. The default "
+                          "was measured for mosquitto 2.0.11 on an AMD EPYC, with "
+                          "tools/record_storm.py.",
                           TimeValue(MicroSeconds(23)),
                           MakeTimeAccessor(&ListenBacklog::m_acceptCost),
                           MakeTimeChecker(Time(0)))

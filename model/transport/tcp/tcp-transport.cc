@@ -73,8 +73,8 @@ TcpTransport::GetTypeId()
                           MakeUintegerChecker<uint32_t>(0, LARGEST_WINDOW))
             .AddAttribute("ReceiveBuffer",
                           "Receive buffer size of a connection [B], as set with setsockopt; at "
-                          "least 4096. 0: the buffer grows as needed, up to 6 MB, of which 3 MB "
-                          "are for data (Linux: tcp_rmem, tcp_adv_win_scale).",
+                          "least 4096. 0: the buffer grows as needed, up to 6 MB, of which the "
+                          "receive window can use 3 MB (Linux: tcp_rmem, tcp_adv_win_scale).",
                           UintegerValue(0),
                           MakeUintegerAccessor(&TcpTransport::m_receiveBuffer),
                           MakeUintegerChecker<uint32_t>(0, LARGEST_WINDOW))
@@ -87,7 +87,7 @@ TcpTransport::GetTypeId()
             // Defaults of Linux: include/net/tcp.h and Documentation/networking/ip-sysctl.rst.
             .AddAttribute(
                 "MinRto",
-                "Minimum time by which the retransmission timeout exceeds the round-trip time "
+                "The retransmission timeout is at least the round-trip time plus this value "
                 "(Linux: TCP_RTO_MIN).",
                 TimeValue(MilliSeconds(200)),
                 MakeTimeAccessor(&TcpTransport::m_minRto),
@@ -106,8 +106,8 @@ TcpTransport::GetTypeId()
                           MakeUintegerChecker<uint32_t>(1, 1000))
             .AddAttribute("SynRetries",
                           "Number of SYN retransmissions with exponential backoff (after 1, 2, 4 … "
-                          "s). These come in addition to four SYN retransmissions at fixed "
-                          "intervals of 1 s (Linux 6.5: tcp_syn_retries, tcp_syn_linear_timeouts).",
+                          "s). They follow four initial SYN retransmissions at fixed intervals of "
+                          "1 s (Linux 6.5: tcp_syn_retries, tcp_syn_linear_timeouts).",
                           UintegerValue(6),
                           MakeUintegerAccessor(&TcpTransport::m_synRetries),
                           MakeUintegerChecker<uint32_t>(0, 20))
