@@ -94,54 +94,10 @@ FindFirstRequest(const std::string& stream)
 } // namespace
 
 GuestHttpChannel::GuestHttpChannel(Ptr<MessageChannel> below)
-    : m_below(below)
+    : LayeredChannel(below)
 {
     m_below->SetReceivedCallback([this](const SharedBytes& bytes) { Receive(bytes); });
     m_below->SetClosedCallback([this](CloseReason reason) { End(reason); });
-}
-
-void
-GuestHttpChannel::Send(const SharedBytes& message)
-{
-    m_below->Send(message);
-}
-
-uint64_t
-GuestHttpChannel::GetBacklog() const
-{
-    return m_below->GetBacklog();
-}
-
-void
-GuestHttpChannel::Close()
-{
-    m_below->Close();
-}
-
-void
-GuestHttpChannel::Abort()
-{
-    m_below->Abort();
-}
-
-Address
-GuestHttpChannel::GetPeer() const
-{
-    return m_below->GetPeer();
-}
-
-Time
-GuestHttpChannel::GetLastReceived() const
-{
-    return m_below->GetLastReceived();
-}
-
-void
-GuestHttpChannel::DoDispose()
-{
-    m_below->SetReceivedCallback(nullptr);
-    m_below->SetClosedCallback(nullptr);
-    MessageChannel::DoDispose();
 }
 
 void

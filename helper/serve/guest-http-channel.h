@@ -7,7 +7,7 @@
 #ifndef GUEST_HTTP_CHANNEL_H
 #define GUEST_HTTP_CHANNEL_H
 
-#include "ns3/message-channel.h"
+#include "ns3/layered-channel.h"
 
 #include <string>
 
@@ -29,28 +29,17 @@ namespace iotledger
  * @endcode
  * Left out: trailers, other transfer codings, and Expect.
  */
-class GuestHttpChannel : public MessageChannel
+class GuestHttpChannel : public LayeredChannel
 {
   public:
     static constexpr std::size_t LARGEST_REQUEST = 65536; //!< [B] our choice
 
     explicit GuestHttpChannel(Ptr<MessageChannel> below); //!< @param below has StreamFraming
 
-    void Send(const SharedBytes& message) override;
-    uint64_t GetBacklog() const override;
-    void Close() override;
-    void Abort() override;
-    Address GetPeer() const override;
-    Time GetLastReceived() const override;
-
-  protected:
-    void DoDispose() override;
-
   private:
     void Receive(const SharedBytes& bytes);
     void End(CloseReason reason);
 
-    Ptr<MessageChannel> m_below;
     std::string m_unread;
 };
 

@@ -46,7 +46,7 @@ struct MqttGuestChannel::Framing : MqttFraming
 MqttGuestChannel::MqttGuestChannel(Ptr<MessageChannel> below,
                                    uint32_t maxPacketSize,
                                    std::function<Time()> getWait)
-    : m_below(below),
+    : LayeredChannel(below),
       m_getWait(std::move(getWait)),
       m_framing(std::make_shared<Framing>()),
       m_assembler(m_framing)
@@ -68,24 +68,6 @@ MqttGuestChannel::MqttGuestChannel(Ptr<MessageChannel> below,
 }
 
 void
-MqttGuestChannel::SetNoDelay(bool isSet)
-{
-    m_below->SetNoDelay(isSet);
-}
-
-void
-MqttGuestChannel::Send(const SharedBytes& message)
-{
-    m_below->Send(message);
-}
-
-uint64_t
-MqttGuestChannel::GetBacklog() const
-{
-    return m_below->GetBacklog();
-}
-
-void
 MqttGuestChannel::Close()
 {
     Discard();
@@ -102,12 +84,6 @@ MqttGuestChannel::Abort()
     m_below->Abort();
 }
 
-Address
-MqttGuestChannel::GetPeer() const
-{
-    return m_below->GetPeer();
-}
-
 Time
 MqttGuestChannel::GetLastReceived() const
 {
@@ -119,9 +95,7 @@ MqttGuestChannel::DoDispose()
 {
     Discard();
     m_nextTurn.Cancel();
-    m_below->SetReceivedCallback(nullptr);
-    m_below->SetClosedCallback(nullptr);
-    MessageChannel::DoDispose();
+    LayeredChannel::DoDispose();
 }
 
 void

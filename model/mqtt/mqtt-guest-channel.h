@@ -7,8 +7,8 @@
 #ifndef MQTT_GUEST_CHANNEL_H
 #define MQTT_GUEST_CHANNEL_H
 
+#include "ns3/layered-channel.h"
 #include "ns3/message-assembler.h"
-#include "ns3/message-channel.h"
 #include "ns3/simulator.h"
 
 #include <deque>
@@ -34,7 +34,7 @@ namespace iotledger
  *
  * Source: mosquitto 2.0.11, lib/packet_mosq.c (packet__read) and src/context.c.
  */
-class MqttGuestChannel : public MessageChannel
+class MqttGuestChannel : public LayeredChannel
 {
   public:
     static constexpr int64_t CONNECT_TIME =
@@ -50,12 +50,8 @@ class MqttGuestChannel : public MessageChannel
                      uint32_t maxPacketSize,
                      std::function<Time()> getWait);
 
-    void SetNoDelay(bool isSet) override;
-    void Send(const SharedBytes& message) override;
-    uint64_t GetBacklog() const override;
     void Close() override;
     void Abort() override;
-    Address GetPeer() const override;
     Time GetLastReceived() const override;
 
   protected:
@@ -69,7 +65,6 @@ class MqttGuestChannel : public MessageChannel
     void Discard(); //!< drops what has come, and what comes from now on
     void End(CloseReason reason);
 
-    Ptr<MessageChannel> m_below;
     std::function<Time()> m_getWait;
     std::shared_ptr<Framing> m_framing;
     MessageAssembler m_assembler;

@@ -8,6 +8,7 @@
 
 #include "ns3/direct-simulator.h"
 #include "ns3/freezer.h"
+#include "ns3/layered-channel.h"
 
 #include <optional>
 
@@ -19,11 +20,11 @@ namespace iotledger
 NS_OBJECT_ENSURE_REGISTERED(FreezableTransport);
 
 /// A program's end of a connection.
-class FreezableTransport::End : public MessageChannel
+class FreezableTransport::End : public LayeredChannel
 {
   public:
     End(Ptr<MessageChannel> below, uint32_t node, std::shared_ptr<Ends> ends)
-        : m_below(std::move(below)),
+        : LayeredChannel(std::move(below)),
           m_kernel(node),
           m_programs(node | Freezer::PROGRAMS),
           m_ends(std::move(ends)),
@@ -52,7 +53,7 @@ class FreezableTransport::End : public MessageChannel
 
     ~End() override
     {
-        Detach();
+        DetachFromBelow();
         m_ends->erase(m_place);
     }
 
@@ -88,31 +89,11 @@ class FreezableTransport::End : public MessageChannel
         Ask([](End& end) { end.m_below->Abort(); });
     }
 
-    uint64_t GetBacklog() const override
-    {
-        return m_below->GetBacklog();
-    }
-
-    Address GetPeer() const override
-    {
-        return m_below->GetPeer();
-    }
-
     /// Overdue timers fire before the programs read, so they know of nothing since the freeze.
     Time GetLastReceived() const override
     {
         return m_lastRead && (m_isPaused || GetNow() == m_thawed) ? *m_lastRead
                                                                   : m_below->GetLastReceived();
-    }
-
-    void SetNoDelay(bool isSet) override
-    {
-        m_below->SetNoDelay(isSet);
-    }
-
-    void SetBuffers(uint32_t send, uint32_t receive) override
-    {
-        m_below->SetBuffers(send, receive);
     }
 
     void SetReading(bool isReading) override
@@ -124,9 +105,8 @@ class FreezableTransport::End : public MessageChannel
   protected:
     void DoDispose() override
     {
-        Detach();
+        LayeredChannel::DoDispose();
         m_below->Dispose();
-        MessageChannel::DoDispose();
     }
 
   private:
@@ -168,15 +148,6 @@ class FreezableTransport::End : public MessageChannel
         m_below->SetReading(m_isReading && !m_isPaused);
     }
 
-    void Detach() //!< the channel below may live on, until its last events have happened
-    {
-        m_below->SetConnectedCallback(nullptr);
-        m_below->SetDrainedCallback(nullptr);
-        m_below->SetReceivedCallback(nullptr);
-        m_below->SetClosedCallback(nullptr);
-    }
-
-    Ptr<MessageChannel> m_below;
     Freezer::Owner m_kernel;
     Freezer::Owner m_programs;
     std::shared_ptr<Ends> m_ends; //!< of its node

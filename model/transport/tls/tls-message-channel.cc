@@ -35,7 +35,7 @@ TlsMessageChannel::TlsMessageChannel() = default;
 
 TlsMessageChannel::~TlsMessageChannel()
 {
-    DropBelow();
+    DetachFromBelow();
 }
 
 template <typename Done>
@@ -107,24 +107,6 @@ TlsMessageChannel::GetPeerCertificate() const
 }
 
 void
-TlsMessageChannel::SetNoDelay(bool isSet)
-{
-    m_below->SetNoDelay(isSet);
-}
-
-void
-TlsMessageChannel::SetBuffers(uint32_t send, uint32_t receive)
-{
-    m_below->SetBuffers(send, receive);
-}
-
-void
-TlsMessageChannel::SetReading(bool isReading)
-{
-    m_below->SetReading(isReading);
-}
-
-void
 TlsMessageChannel::Send(const SharedBytes& message)
 {
     if (m_hasEnded || m_isClosing || m_peerHasClosed || message.IsEmpty())
@@ -145,7 +127,7 @@ TlsMessageChannel::Send(const SharedBytes& message)
 uint64_t
 TlsMessageChannel::GetBacklog() const
 {
-    return m_backlog + (m_below ? m_below->GetBacklog() : 0);
+    return m_backlog + LayeredChannel::GetBacklog();
 }
 
 void
@@ -174,7 +156,7 @@ TlsMessageChannel::Abort()
     }
     m_hasEnded = true;
     auto below = m_below;
-    DropBelow();
+    DetachFromBelow();
     below->Abort();
     if (!m_isOpen)
     {
@@ -182,22 +164,10 @@ TlsMessageChannel::Abort()
     }
 }
 
-Address
-TlsMessageChannel::GetPeer() const
-{
-    return m_below ? m_below->GetPeer() : Address();
-}
-
-Time
-TlsMessageChannel::GetLastReceived() const
-{
-    return m_below ? m_below->GetLastReceived() : Time();
-}
-
 void
 TlsMessageChannel::DoDispose()
 {
-    DropBelow();
+    DetachFromBelow();
     m_hasEnded = true;
     m_below = nullptr;
     m_engine.reset();
@@ -205,7 +175,7 @@ TlsMessageChannel::DoDispose()
     m_strand = nullptr;
     m_observer = Observer();
     m_waiting.clear();
-    MessageChannel::DoDispose();
+    LayeredChannel::DoDispose();
 }
 
 void
@@ -386,22 +356,10 @@ TlsMessageChannel::SendCloseNotify()
 }
 
 void
-TlsMessageChannel::DropBelow()
-{
-    if (m_below)
-    {
-        m_below->SetConnectedCallback(nullptr);
-        m_below->SetReceivedCallback(nullptr);
-        m_below->SetClosedCallback(nullptr);
-        m_below->SetDrainedCallback(nullptr);
-    }
-}
-
-void
 TlsMessageChannel::End(CloseReason reason)
 {
     m_hasEnded = true;
-    DropBelow();
+    DetachFromBelow();
     auto closed = std::move(m_closed);
     if (!m_isOpen)
     {

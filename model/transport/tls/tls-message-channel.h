@@ -7,8 +7,8 @@
 #ifndef TLS_MESSAGE_CHANNEL_H
 #define TLS_MESSAGE_CHANNEL_H
 
+#include "ns3/layered-channel.h"
 #include "ns3/message-assembler.h"
-#include "ns3/message-channel.h"
 #include "ns3/strand.h"
 #include "ns3/tls-protocol.h"
 
@@ -39,7 +39,7 @@ struct TlsProgress;
  *
  * Left out: renegotiation, key updates, early data.
  */
-class TlsMessageChannel : public MessageChannel
+class TlsMessageChannel : public LayeredChannel
 {
   public:
     /// What the channel's owner is told besides the channel's callbacks. All have to be set.
@@ -74,15 +74,10 @@ class TlsMessageChannel : public MessageChannel
     /// @return the other end's certificate (DER); empty if it has shown none, or TLS is modelled
     SharedBytes GetPeerCertificate() const;
 
-    void SetNoDelay(bool isSet) override;
-    void SetBuffers(uint32_t send, uint32_t receive) override;
-    void SetReading(bool isReading) override;
     void Send(const SharedBytes& message) override;
     uint64_t GetBacklog() const override;
     void Close() override;
     void Abort() override;
-    Address GetPeer() const override;
-    Time GetLastReceived() const override;
 
   protected:
     void DoDispose() override;
@@ -105,10 +100,8 @@ class TlsMessageChannel : public MessageChannel
     /// encrypted (OpenSSL, SSL_write).
     void Encrypt(const SharedBytes& message);
     void SendCloseNotify();
-    void DropBelow(); //!< removes the callbacks from the channel below
     void End(CloseReason reason);
 
-    Ptr<MessageChannel> m_below;
     std::shared_ptr<TlsEndpoint> m_endpoint;
     std::unique_ptr<TlsEngine> m_engine;
     Ptr<Strand> m_strand;
