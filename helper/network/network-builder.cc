@@ -19,9 +19,11 @@
 #include "ns3/point-to-point-net-device.h"
 #include "ns3/pointer.h"
 #include "ns3/radio-channel.h"
+#include "ns3/simulator.h"
 #include "ns3/single-link-routing.h"
 #include "ns3/software-delay-channel.h"
 #include "ns3/string.h"
+#include "ns3/trace-handlers.h"
 
 #include <cmath>
 #include <limits>
@@ -246,31 +248,59 @@ PacketNetworkBuilder::GetLoad(std::size_t direction)
 {
     auto& port = m_ports.at(direction);
     const auto queue = port.device->GetQueue();
+    if (port.timeline)
+    {
+        const Time now = Simulator::Now();
+        const Time next = std::max(port.free, now);
+        return {port.busy - (next - now),
+                port.timeline->GetEnd(port.rate, next, queue->GetNBytes()) - now};
+    }
     port.sent +=
         queue->GetTotalReceivedBytes() - queue->GetNBytes() - static_cast<uint32_t>(port.sent);
-    const auto rate = port.degraded.value_or(port.rate);
-    const double byteTime = 8e9 / static_cast<double>(rate.GetBitRate()); // [ns]
-    const auto sent = static_cast<double>(port.sent - port.sentBefore);
-    return {port.busyBefore + NanoSeconds(std::llround(byteTime * sent)),
+    const double byteTime = 8e9 / static_cast<double>(port.rate.GetBitRate()); // [ns]
+    return {NanoSeconds(std::llround(byteTime * static_cast<double>(port.sent))),
             NanoSeconds(std::llround(byteTime * queue->GetNBytes()))};
 }
 
 void
 PacketNetworkBuilder::Degrade(std::size_t link,
-                              const LinkDegradation& degradation,
+                              const DegradationTimeline& timeline,
                               Ptr<UniformRandomVariable> random)
 {
     for (const std::size_t direction : {2 * link, 2 * link + 1})
     {
         auto& port = m_ports.at(direction);
-        port.busyBefore = GetLoad(direction).busy;
-        port.sentBefore = port.sent;
-        port.degraded = degradation.Limit(port.rate);
-        port.device->SetDataRate(*port.degraded);
+        if (!port.timeline)
+        {
+            port.busy = GetLoad(direction).busy;
+            const auto pace = [this, direction](Ptr<const Packet> packet) {
+                Pace(m_ports[direction], packet->GetSize());
+            };
+            port.device->TraceConnectWithoutContext("PhyTxBegin",
+                                                    MakeSink<Ptr<const Packet>>(pace));
+        }
+        port.timeline = timeline;
     }
     const Ptr<NetDevice> port(m_ports[2 * link + 1].device); // this end is always at a switch
     const auto at = port->GetNode()->GetObject<IpSwitch>();
+    const auto& degradation = timeline.At(Simulator::Now());
     at->Degrade(port, degradation.delay, degradation.loss, random);
+}
+
+void
+PacketNetworkBuilder::Pace(Port& port, uint32_t size)
+{
+    const Time now = Simulator::Now();
+    const auto& degradation = port.timeline->At(now);
+    const Time end = port.timeline->GetEnd(port.rate, now, size);
+    DataRate rate = degradation.Limit(port.rate);
+    if (end > degradation.end) // a device sends a packet at one rate, so it gets the mean
+    {
+        rate = DataRate(static_cast<uint64_t>(std::ceil(8.0 * size / (end - now).GetSeconds())));
+    }
+    port.device->SetDataRate(rate);
+    port.free = now + rate.CalculateBytesTxTime(size);
+    port.busy += port.free - now;
 }
 
 NetDeviceContainer
@@ -369,10 +399,10 @@ FlowNetworkBuilder::GetLoad(std::size_t direction)
 
 void
 FlowNetworkBuilder::Degrade(std::size_t link,
-                            const LinkDegradation& degradation,
+                            const DegradationTimeline& timeline,
                             Ptr<UniformRandomVariable> /* random */)
 {
-    m_flows->Degrade(link, degradation);
+    m_flows->Degrade(link, timeline);
 }
 
 } // namespace iotledger

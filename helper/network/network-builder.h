@@ -64,7 +64,7 @@ class NetworkBuilder
 
     /// Replaces the degradation of the n-th link, from 0. @param random draws the packets' losses
     virtual void Degrade(std::size_t /* link */,
-                         const LinkDegradation& /* degradation */,
+                         const DegradationTimeline& /* timeline */,
                          Ptr<UniformRandomVariable> /* random */)
     {
     }
@@ -94,7 +94,7 @@ class PacketNetworkBuilder : public NetworkBuilder
 
     ResourceLoad GetLoad(std::size_t direction) override;
     void Degrade(std::size_t link,
-                 const LinkDegradation& degradation,
+                 const DegradationTimeline& timeline,
                  Ptr<UniformRandomVariable> random) override;
 
     /// Has both ends of the link of @p endNode drop every packet that arrives, or no longer.
@@ -115,10 +115,13 @@ class PacketNetworkBuilder : public NetworkBuilder
         PointToPointNetDevice* device; //!< its node owns it, so that Simulator::Destroy frees it
         DataRate rate;
         uint64_t sent{0}; //!< [B] when GetLoad last looked; ns-3's queues count in 32 bits
-        std::optional<DataRate> degraded{}; //!< the rate since its last change
-        uint64_t sentBefore{0};             //!< [B] before that change
-        Time busyBefore{};                  //!< for these
+        std::optional<DegradationTimeline> timeline{}; //!< none: it has never been degraded
+        Time busy{}; //!< with a timeline: for all packets that it has begun to send
+        Time free{}; //!< likewise: when the last of them has left
     };
+
+    /// Sets the rate of a degraded port for the packet that it begins to send. @param size [B]
+    static void Pace(Port& port, uint32_t size);
 
     NetDeviceContainer MakeLink(Ptr<Node> a,
                                 uint32_t queueA,
@@ -157,7 +160,7 @@ class FlowNetworkBuilder : public NetworkBuilder
 
     ResourceLoad GetLoad(std::size_t direction) override;
     void Degrade(std::size_t link,
-                 const LinkDegradation& degradation,
+                 const DegradationTimeline& timeline,
                  Ptr<UniformRandomVariable> random) override;
 
   private:

@@ -9,6 +9,7 @@
 #include "ns3/double.h"
 #include "ns3/inet-socket-address.h"
 #include "ns3/network-cuts.h"
+#include "ns3/simulator.h"
 #include "ns3/uinteger.h"
 
 namespace ns3
@@ -151,14 +152,15 @@ NetworkTopology::GetLoad(std::size_t link, bool isBack)
 
 void
 NetworkTopology::Degrade(std::size_t link,
-                         const LinkDegradation& degradation,
+                         const DegradationTimeline& timeline,
                          Ptr<UniformRandomVariable> random)
 {
+    const auto& degradation = timeline.At(Simulator::Now());
     if (degradation.delay.IsStrictlyPositive() || degradation.maxRate)
     {
         NetworkCuts::NoteDelayStep();
     }
-    m_builder->Degrade(link, degradation, random);
+    m_builder->Degrade(link, timeline, random);
 }
 
 int64_t

@@ -92,10 +92,10 @@ class NetworkTopology : public Object
     /// @param link its place in GetLinks @param isBack from the switch `to`, not towards it
     ResourceLoad GetLoad(std::size_t link, bool isBack);
 
-    /// Replaces the degradation of a link, for what is sent from now on. Packets keep their order.
+    /// Replaces the degradations of a link from now on. Packets keep their order.
     /// @param link its place in GetLinks @param random draws the losses at packet level
     void Degrade(std::size_t link,
-                 const LinkDegradation& degradation,
+                 const DegradationTimeline& timeline,
                  Ptr<UniformRandomVariable> random);
 
     /// Pins the random streams of packet loss. @return how many were taken.

@@ -28,7 +28,7 @@ namespace
 std::string
 DescribeDegradation(const LinkDegradation& degradation)
 {
-    const auto& [delay, loss, maxRate, lossEnd] = degradation;
+    const auto& [delay, loss, maxRate, end] = degradation;
     const std::string text = (delay.IsZero() ? "" : ", delay +" + quantity::FormatTime(delay)) +
                              (loss == 0 ? "" : ", loss " + quantity::FormatNumber(loss)) +
                              (maxRate ? ", at most " + quantity::FormatRate(*maxRate) : "");
@@ -66,7 +66,7 @@ LinkDegradations::Change(const NodeFault& fault, bool begins)
         }
     }
     auto degradation = ReadDegradation(fault);
-    degradation.lossEnd =
+    degradation.end =
         fault.until.IsZero() ? Time::Max() : Simulator::Now() + fault.until - fault.at;
     const auto& group = fault.fields.at("group");
     for (const std::size_t link : FindLinks(fault))
@@ -117,16 +117,12 @@ LinkDegradations::FindLinks(const NodeFault& fault)
 void
 LinkDegradations::Apply(std::size_t link)
 {
-    LinkDegradation all{Time(), 0, std::nullopt, Time()};
+    std::vector<LinkDegradation> all;
     for (const auto& [group, cause] : m_causes[link])
     {
-        const auto& one = cause.degradation;
-        all.delay += one.delay;
-        all.loss += (1 - all.loss) * one.loss;
-        all.maxRate = all.maxRate ? one.Limit(*all.maxRate) : one.maxRate;
-        all.lossEnd = one.loss > 0 ? std::max(all.lossEnd, one.lossEnd) : all.lossEnd;
+        all.push_back(cause.degradation);
     }
-    m_network.topology->Degrade(link, all, m_random);
+    m_network.topology->Degrade(link, DegradationTimeline(all), m_random);
 }
 
 } // namespace iotledger

@@ -28,8 +28,8 @@ struct SharedNetwork;
  * @brief Carries out the fault `degrade`: finds its links, and combines the faults that overlap.
  *
  * A fault of a node degrades the node's own link. One of a site (ResolveFaultGroups) degrades the
- * trunks between that site and others. On one link, delays add up, losses are independent, and the
- * lowest rate holds. An entry of `faults:` counts once on a link, even if it names both ends.
+ * trunks between that site and others. An entry of `faults:` counts once on a link, even if it
+ * names both ends.
  */
 class LinkDegradations
 {

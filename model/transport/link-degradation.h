@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <vector>
 
 namespace ns3
 {
@@ -24,12 +25,37 @@ struct LinkDegradation
     Time delay;                      //!< added, one way
     double loss{0};                  //!< share of packets lost, independently of the link's own
     std::optional<DataRate> maxRate; //!< nothing: the link keeps its rate
-    Time lossEnd{Time::Max()};       //!< when the loss is known to end
+    Time end{Time::Max()};           //!< Time::Max(): it lasts
 
     DataRate Limit(DataRate rate) const
     {
         return std::min(rate, maxRate.value_or(rate));
     }
+};
+
+/**
+ * @ingroup iot-ledger
+ * @brief How a link recovers from the degradations that it has now, as one after the other ends.
+ *
+ * While they overlap, delays add up, losses are independent, and the lowest rate applies. Bytes
+ * leave at the rate of the moment, even within one packet. Times must not lie in the past.
+ */
+class DegradationTimeline
+{
+  public:
+    explicit DegradationTimeline(const std::vector<LinkDegradation>& degradations = {});
+
+    /// @return the sum of those that last at @p time. Its end is that of the first to end.
+    const LinkDegradation& At(Time time) const;
+
+    /// @return [B] that a link of normal @p rate can send from @p begin to @p end
+    double CountBytes(DataRate rate, Time begin, Time end) const;
+
+    /// @return when a link of normal @p rate has sent @p bytes, if it starts at @p begin
+    Time GetEnd(DataRate rate, Time begin, double bytes) const;
+
+  private:
+    std::vector<LinkDegradation> m_phases; //!< in order of their ends; the last one lasts
 };
 
 } // namespace iotledger

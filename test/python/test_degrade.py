@@ -86,6 +86,47 @@ def test_the_rate_is_limited(fidelity):
 
 
 @both
+@pytest.mark.parametrize("nodes", ["publisher1", "broker", "field", ["publisher1", "field", "broker"]], ids=str)
+@pytest.mark.parametrize("rate", ["10bps", "1kbps"])
+def test_what_is_queued_goes_on_at_the_normal_rate_when_the_limit_ends(fidelity, nodes, rate):
+    result = run(fidelity, degrade(nodes, 10, 14, maxRate=rate), payload="1000B", interval="1s")  # 8.6 s at 1 kbps
+    rows = result.telemetry[result.telemetry["publisher"] == "publisher1"]
+    held = rows.loc[rows["sent_s"].between(10, 14), "received_s"]
+
+    assert len(held) == 4 and held.between(13.99, 14.1).all()
+    assert rows.loc[rows["sent_s"] > 14.1, "latency_s"].max() < 0.011
+
+
+@both
+def test_a_message_passes_through_the_rates_of_overlapping_faults(fidelity):
+    rows = run(fidelity, degrade("publisher1", 0.5, 30, maxRate="8kbps"), degrade("publisher1", 0.5, 20, maxRate="80bps"),
+               payload="1000B", interval="1s").telemetry
+    first = rows[(rows["publisher"] == "publisher1") & (rows["sent_s"] > 0.5)].sort_values("sent_s").iloc[0]
+    rest = 1000 + 54 + 25 - 10 * (20 - first["sent_s"])  # [B] after 10 B/s until 20 s
+
+    assert first["received_s"] == pytest.approx(20 + rest / 1000 + 0.010, abs=0.02)
+
+
+@both
+def test_a_limited_link_is_busy_only_while_the_limit_lasts(fidelity):
+    load = run(fidelity, degrade("publisher1", 10, 14, maxRate="10bps"), interval="1s").load
+    own = load[(load["node"] == "publisher1") & (load["kind"] == "sending")]
+
+    # From its first message after 10 s until 14 s.
+    assert 3 <= (own["busy"] * (own["time_s"] - own["begin_s"])).sum() <= 4.01
+
+
+@both
+def test_a_ledger_recovers_from_slow_links_when_they_end(fidelity):
+    rounds = [{"label": "a", "operation": "CreateAsset", "txNumber": 6,
+               "rateControl": {"type": "fixed-rate", "opts": {"tps": 1}}}]
+    rows = il.run({"network": {"fidelity": fidelity}, "fabric": {"OrdererType": "BFT"}, "workload": {"rounds": rounds},
+                   "faults": [degrade("orderer", 1, 3, maxRate="1kbps")]}).transactions
+
+    assert set(rows["code"]) == {"VALID"} and rows["latency_s"].max() < 2 + 1
+
+
+@both
 def test_the_share_of_messages_that_need_a_retransmission_is_the_loss(fidelity):
     result = il.run(scenario(fidelity, interval="1s").set("traffic.duration", "1000s")
                     .set("faults", [degrade("publisher1", 0, 900, loss="10%")]))

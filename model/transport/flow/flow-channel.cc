@@ -701,7 +701,7 @@ FlowChannel::Bring(const Flight& flight, const Messages& messages, uint64_t sent
 void
 FlowChannel::AwaitAcknowledgements(std::size_t next)
 {
-    const Steps back = m_lead + m_latency / 2;
+    auto& network = *m_settings->network;
     const auto changed = m_flights.begin() + (next - std::min<std::size_t>(next, 2));
     for (; m_other && next < m_flights.size(); ++next)
     {
@@ -717,9 +717,15 @@ FlowChannel::AwaitAcknowledgements(std::size_t next)
         const uint32_t answers = (waiting + 1) / 2 - (before ? 1 : 0);
         const auto change = static_cast<int64_t>(answers) - flight.answers;
         const Steps wait = waiting == 1 ? m_settings->delAckTimeout.GetTimeStep() : 0;
-        m_settings->network->Count(m_route.to, m_route.from, change * HEADERS, TimeStep(wait));
+        network.Count(m_route.to, m_route.from, change * HEADERS, TimeStep(wait));
         flight.answers = answers;
         flight.isOdd = waiting % 2 == 1;
+        Steps back = m_lead + m_latency / 2;
+        if (network.HasChanged()) // a limit of the rate may have ended by then
+        {
+            const Time sent = TimeStep(flight.first + wait);
+            back = network.GetLatency(m_route.to, m_route.from, HEADERS, sent).GetTimeStep();
+        }
         flight.acked = flight.first + back + wait;
         if (before)
         {

@@ -12,6 +12,7 @@
 #include "ns3/prefetch.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace ns3
 {
@@ -114,19 +115,56 @@ FlowNetwork::SetLinkUp(uint32_t node, bool isUp)
 }
 
 void
-FlowNetwork::Degrade(std::size_t number, const LinkDegradation& degradation)
+FlowNetwork::Degrade(std::size_t number, const DegradationTimeline& timeline)
 {
     for (auto place = static_cast<uint32_t>(2 * number + 1); place <= 2 * number + 2; ++place)
     {
-        Link& link = m_links.at(place);
-        Change& change = m_changes.emplace(place, Change{link.stepsPerByte, link.loss}).first->second;
+        const Link& link = m_links.at(place);
+        const DataRate rate(std::llround(8 * Seconds(1).GetDouble() / link.stepsPerByte));
+        Change& change = m_changes.emplace(place, Change{rate}).first->second;
         change.cleared = std::max(change.cleared, link.last.end + link.delay + change.delay);
-        change.delay = degradation.delay.GetTimeStep();
-        change.lossEnd = degradation.lossEnd;
-        link.loss = change.loss + (1 - change.loss) * degradation.loss;
-        link.stepsPerByte = std::max(change.stepsPerByte,
-                                     degradation.maxRate ? GetStepsPerByte(*degradation.maxRate) : 0);
+        change.delay = timeline.At(GetNow()).delay.GetTimeStep();
+        change.timeline = timeline;
     }
+}
+
+int64_t
+FlowNetwork::Change::GetEnd(int64_t begin, double bytes) const
+{
+    return timeline.GetEnd(rate, TimeStep(begin), bytes).GetTimeStep();
+}
+
+double
+FlowNetwork::Change::CountBytes(int64_t begin, int64_t end) const
+{
+    return timeline.CountBytes(rate, TimeStep(begin), TimeStep(end));
+}
+
+const FlowNetwork::Change*
+FlowNetwork::FindLimit(uint32_t link, int64_t at) const
+{
+    const auto change = m_changes.find(link);
+    return change != m_changes.end() && change->second.timeline.At(TimeStep(at)).maxRate
+               ? &change->second
+               : nullptr;
+}
+
+int64_t
+FlowNetwork::GetSendingTime(uint32_t link, int64_t at, uint64_t bytes) const
+{
+    const Change* limit = HasChanged() ? FindLimit(link, at) : nullptr;
+    return limit ? limit->GetEnd(at, static_cast<double>(bytes)) - at
+                 : m_links[link].GetTime(bytes);
+}
+
+double
+FlowNetwork::GetLinkLoss(uint32_t link, int64_t at) const
+{
+    const double own = m_links[link].loss;
+    const auto change = m_changes.find(link);
+    return change == m_changes.end()
+               ? own
+               : own + (1 - own) * change->second.timeline.At(TimeStep(at)).loss;
 }
 
 int64_t
@@ -196,7 +234,8 @@ FlowNetwork::Send(const Route& route, const Train& train)
         m_nodes[from].traffic.sent += static_cast<int64_t>(train.total);
         if (auto* radio = FindRadio(from)) // it tries all the same
         {
-            const Time duration = TimeStep(m_links[m_nodes[from].up].GetTime(train.total));
+            const Time duration = TimeStep(
+                GetSendingTime(m_nodes[from].up, DirectSimulator::GetSteps(), train.total));
             radio->Carry(Radio::UP, radio->Wake(Radio::UP, GetNow()), duration, Time());
         }
         const Time arrival = GetNow() + GetLatency(from, to, train.largest);
@@ -210,23 +249,37 @@ FlowNetwork::Send(const Route& route, const Train& train)
     double survival = 1;
     for (uint32_t i = 0; i < route.links.size() && route.links[i] != 0; ++i)
     {
-        Link& link = m_links[route.links[i]];
-        const int64_t duration = link.GetTime(train.total);
+        const uint32_t place = route.links[i];
+        Link& link = m_links[place];
+        const Change* limit = HasChanged() ? FindLimit(place, first) : nullptr;
+        int64_t duration = link.GetTime(train.total);
         // The last packet leaves when all before it have, or when it has come itself.
         const bool isOne = train.last == train.total;
-        const int64_t end =
-            std::max(first + duration, last + (isOne ? duration : link.GetTime(train.last)));
+        int64_t earliest =
+            std::max(first, isOne ? last : last + link.GetTime(train.last) - duration);
+        if (limit)
+        {
+            const auto before = static_cast<double>(train.total - train.last);
+            earliest = limit->GetEnd(first, std::max(limit->CountBytes(first, last) - before, 0.0));
+        }
         const auto direction = i == 0 ? Radio::UP : Radio::DOWN;
-        int64_t ready = end - duration;
+        int64_t ready = earliest;
         if (link.radio != 0)
         {
             ready = m_radios[link.radio]->Wake(direction, TimeStep(ready)).GetTimeStep();
         }
-        const int64_t start = link.FindStart(ready, duration);
-        const int64_t wait = start - (end - duration);
+        int64_t start = link.FindStart(ready, duration);
+        for (int64_t tried = -1; limit && start != tried;) // the duration depends on the start
+        {
+            tried = start;
+            duration = GetSendingTime(place, start, train.total);
+            start = link.FindStart(start, duration);
+        }
+        const int64_t wait = start - earliest;
         if (link.queue != UNLIMITED && wait > 0)
         {
-            const double waiting = (start - ready) / (link.stepsPerByte * train.largest);
+            const double waiting = limit ? limit->CountBytes(ready, start) / train.largest
+                                         : (start - ready) / (link.stepsPerByte * train.largest);
             if (waiting > link.queue)
             {
                 dropped = train.packets; // a train that finds a full queue is lost as a whole
@@ -243,22 +296,27 @@ FlowNetwork::Send(const Route& route, const Train& train)
             const Time mean = TimeStep(delay);
             delay = radio.Carry(direction, begin, TimeStep(duration), mean, train.packets)
                         .GetTimeStep();
-            const Time before = TimeStep(duration - link.GetTime(train.last));
+            const Time before =
+                TimeStep(limit ? GetSendingTime(place, start, train.total - train.last)
+                               : duration - link.GetTime(train.last));
             pauses = i == 0 ? radio.GetPause(before).GetTimeStep() : 0;
         }
         if (HasChanged())
         {
-            delay += GetAddedDelay(route.links[i], start + link.GetTime(train.largest) + delay);
+            delay +=
+                GetAddedDelay(place, start + GetSendingTime(place, start, train.largest) + delay);
         }
         if (auto* causes = CauseObserver::Get())
         {
-            causes->Pass({ready - (end - duration), start - ready, end + pauses - last, delay},
-                         i == 0);
+            causes->Pass(
+                {ready - earliest, start - ready, earliest + duration + pauses - last, delay},
+                i == 0);
         }
         left = i == 0 ? start + duration + pauses : left;
-        first += wait + (isOne ? duration : link.GetTime(train.largest)) + delay;
+        first += wait;
+        first += (isOne ? duration : GetSendingTime(place, first, train.largest)) + delay;
         last = start + duration + pauses + delay;
-        survival *= 1 - link.loss;
+        survival *= 1 - (HasChanged() ? GetLinkLoss(place, start) : link.loss);
     }
     Passage passage{TimeStep(first), TimeStep(last), TimeStep(left), dropped, dropped};
     if (survival < 1 && dropped == 0)
@@ -282,24 +340,25 @@ FlowNetwork::Send(const Route& route, const Train& train)
 Time
 FlowNetwork::GetLatency(uint32_t from, uint32_t to, uint32_t size)
 {
-    int64_t latency = 0;
+    return GetLatency(from, to, size, GetNow());
+}
+
+Time
+FlowNetwork::GetLatency(uint32_t from, uint32_t to, uint32_t size, Time at)
+{
+    int64_t arrival = at.GetTimeStep();
     for (const uint32_t link : FindRoute(from, to).links) // link 0 takes no time
     {
-        latency += m_links[link].GetTime(size) + m_links[link].delay;
-        latency += HasChanged() ? GetAddedDelay(link, DirectSimulator::GetSteps() + latency) : 0;
+        arrival += GetSendingTime(link, arrival, size) + m_links[link].delay;
+        arrival += HasChanged() ? GetAddedDelay(link, arrival) : 0;
     }
-    return TimeStep(latency);
+    return TimeStep(arrival) - at;
 }
 
 double
 FlowNetwork::GetLoss(uint32_t from, uint32_t to)
 {
-    double survival = 1;
-    for (const uint32_t link : FindRoute(from, to).links)
-    {
-        survival *= 1 - m_links[link].loss;
-    }
-    return 1 - survival;
+    return GetLoss(FindRoute(from, to), GetNow());
 }
 
 double
@@ -308,9 +367,7 @@ FlowNetwork::GetLoss(const Route& route, Time at) const
     double survival = 1;
     for (const uint32_t link : route.links)
     {
-        const auto change = m_changes.find(link);
-        const bool isOver = change != m_changes.end() && at >= change->second.lossEnd;
-        survival *= 1 - (isOver ? change->second.loss : m_links[link].loss);
+        survival *= 1 - GetLinkLoss(link, at.GetTimeStep());
     }
     return 1 - survival;
 }

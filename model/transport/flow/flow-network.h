@@ -117,9 +117,9 @@ class FlowNetwork : public Object
     /// sent from then on, in both directions; what is already under way arrives.
     void SetLinkUp(uint32_t node, bool isUp);
 
-    /// Replaces a link's degradation, for what is sent from now on. No train overtakes one that
+    /// Replaces a link's degradations, for what is sent from now on. No train overtakes one that
     /// was sent before. @param link the n-th that Join or Attach has made, from 0
-    void Degrade(std::size_t link, const LinkDegradation& degradation);
+    void Degrade(std::size_t link, const DegradationTimeline& timeline);
 
     /// @return whether a link is degraded, or has been: latencies are then no constants.
     bool HasChanged() const
@@ -155,6 +155,7 @@ class FlowNetwork : public Object
 
     /// @return the time that a single packet takes through the idle network. @param size [B]
     Time GetLatency(uint32_t from, uint32_t to, uint32_t size);
+    Time GetLatency(uint32_t from, uint32_t to, uint32_t size, Time at); //!< if it is sent then
 
     /// @return the share of packets that the links between two nodes lose, one way.
     double GetLoss(uint32_t from, uint32_t to);
@@ -217,14 +218,24 @@ class FlowNetwork : public Object
     /// What Degrade has done to a direction of a link.
     struct Change
     {
-        double stepsPerByte; //!< without the degradation
-        double loss;         //!< likewise
-        int64_t delay{0};    //!< added
-        int64_t cleared{0};  //!< when all that was sent before the change has left the link
-        Time lossEnd{};
+        DataRate rate; //!< without a degradation, which leaves the Link as it is
+        DegradationTimeline timeline{};
+        int64_t delay{0};   //!< added
+        int64_t cleared{0}; //!< when all that was sent before the change has left the link
+
+        int64_t GetEnd(int64_t begin, double bytes) const;
+        double CountBytes(int64_t begin, int64_t end) const;
     };
 
     static constexpr uint32_t UNLIMITED = UINT32_MAX;
+
+    /// @return the change of @p link if it limits the rate at the time @p at; else null.
+    const Change* FindLimit(uint32_t link, int64_t at) const;
+
+    /// @return how long @p link takes to send @p bytes, if it starts at @p at.
+    int64_t GetSendingTime(uint32_t link, int64_t at, uint64_t bytes) const;
+
+    double GetLinkLoss(uint32_t link, int64_t at) const; //!< @return the share of packets
 
     /// @return by how much a degradation delays a packet that would leave @p link at @p arrival.
     int64_t GetAddedDelay(uint32_t link, int64_t arrival) const;
