@@ -80,12 +80,19 @@ Scenario::Scenario(ScenarioValue written)
         m_point->Refuse("name", "a valid folder name (1 to 255 bytes, no /, no leading .)");
     }
     Omissions omissions;
-    std::map<std::string, std::string> ofLength; // the first warning of any point, by key
+    std::map<std::string, std::string> ofAnyPoint; // the first warning about each subject
     Time timeLimit;                              // the longest of any point
     const auto check = [&](const ScenarioPoint& checked) {
         omissions.Check(checked);
         const auto& own = checked.Get<RunLength>().GetWarnings();
-        ofLength.insert(own.begin(), own.end());
+        ofAnyPoint.insert(own.begin(), own.end());
+        for (const auto& fault : checked.GetNodeFaults())
+        {
+            if (const auto idle = fault.fields.find("idle"); idle != fault.fields.end())
+            {
+                ofAnyPoint.emplace(idle->second, idle->second);
+            }
+        }
         timeLimit = std::max(timeLimit, checked.GetTime("timeLimit"));
     };
     const auto& shared = m_point->Get<SweepDefaults>();
@@ -99,7 +106,7 @@ Scenario::Scenario(ScenarioValue written)
     {
         point->SetDefault("timeLimit", quantity::FormatTime(timeLimit));
     }
-    for (const auto& [key, line] : ofLength)
+    for (const auto& [key, line] : ofAnyPoint)
     {
         if (!IsAmong(line, m_warnings))
         {

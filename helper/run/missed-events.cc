@@ -65,6 +65,15 @@ MissedEvents::RecordMissed(const std::string& node, const std::string& type, Tim
                        ", as the run ended before");
 }
 
+void
+MissedEvents::RecordIdle(const std::string& node,
+                         const std::string& type,
+                         const std::string& warning)
+{
+    m_events.Add(node, type + "-missed", "it has no effect");
+    m_missed.push_back(warning);
+}
+
 std::vector<std::string>
 MissedEvents::GetWarnings() const
 {

@@ -45,6 +45,9 @@ class MissedEvents
     /// @param node that it was to happen to @param type such as crash
     void RecordMissed(const std::string& node, const std::string& type, Time at);
 
+    /// Records a fault that has no effect. @param warning says where it is written, and why
+    void RecordIdle(const std::string& node, const std::string& type, const std::string& warning);
+
     /// @return one line on what the run gave up waiting for, and a line for each missed fault.
     std::vector<std::string> GetWarnings() const;
 

@@ -166,8 +166,14 @@ MakePartitionHandler(SharedNetwork& network)
                 cut->others.insert(network.faults.GetNode(name)->GetId());
             }
         }
-        cut->group.insert(network.faults.GetNode(fault.node)->GetId());
+        const uint32_t id = network.faults.GetNode(fault.node)->GetId();
+        cut->group.insert(id);
         network.events.Add(fault.node, "partition", cut->isOneWay ? "one way" : "");
+        // Who leads, and what a script cuts off, was not known when the scenario was checked.
+        if (cut->others.erase(id) > 0 && cut->others.empty() && fault.fields.count("idle") == 0)
+        {
+            network.missed.RecordIdle(fault.node, fault.type, DescribeIdleFault(fault));
+        }
     };
     const auto end = [&network, cuts](const NodeFault& fault) {
         NetworkCuts::End(*cuts->at(fault.fields.at("group")));

@@ -12,6 +12,8 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
+#include <set>
 #include <sstream>
 
 namespace ns3
@@ -125,6 +127,62 @@ FindOtherSide(const NodeFault& fault,
         side.insert(side.end(), found.begin(), found.end());
     }
     return side;
+}
+
+std::vector<std::string>
+MarkIdleFaults(std::vector<NodeFault>& faults,
+               const ScenarioFields& scenario,
+               const std::vector<std::string>& nodes)
+{
+    std::map<uint64_t, std::vector<NodeFault*>> entries; // by the field `group`
+    for (auto& fault : faults)
+    {
+        if (fault.type == "partition" || fault.type == "degrade")
+        {
+            entries[std::stoull(fault.fields.at("group"))].push_back(&fault);
+        }
+    }
+    std::vector<std::string> warnings;
+    for (const auto& [number, entry] : entries)
+    {
+        const NodeFault& first = *entry.front();
+        std::set<std::string> group;
+        bool isOfSites = true;
+        for (const auto* fault : entry)
+        {
+            group.insert(fault->node);
+            isOfSites = isOfSites && fault->fields.count("site") > 0;
+        }
+        bool isIdle = isOfSites && scenario.Find("network.topology.sites")->items.size() == 1;
+        if (first.type == "partition")
+        {
+            const auto others = FindOtherSide(first, scenario, nodes);
+            isIdle = std::all_of(others.begin(), others.end(), [&group](const auto& node) {
+                return group.count(node) > 0;
+            });
+        }
+        if (isIdle)
+        {
+            warnings.push_back(DescribeIdleFault(first));
+            for (auto* fault : entry)
+            {
+                fault->fields["idle"] = warnings.back();
+            }
+        }
+    }
+    return warnings;
+}
+
+std::string
+DescribeIdleFault(const NodeFault& fault)
+{
+    const char* text = fault.type != "partition"
+                           ? "the degradation has no effect, because there is no other site"
+                       : fault.fields.count("from") > 0
+                           ? "the partition has no effect, because from selects only nodes that "
+                             "node selects too"
+                           : "the partition has no effect, because node selects all nodes";
+    return fault.location.ToString() + ": faults[].node: " + text;
 }
 
 std::vector<std::string>

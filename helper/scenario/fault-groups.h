@@ -32,6 +32,16 @@ std::vector<std::string> FindOtherSide(const NodeFault& fault,
                                        const ScenarioFields& scenario,
                                        const std::vector<std::string>& nodes);
 
+/// @return a warning for each entry of `faults:` that is a partition and separates no nodes, or
+/// degrades the links of the only site. Its faults get it as the field `idle`. @ingroup iot-ledger
+/// @param faults as PlaceNodeFaults returns them
+std::vector<std::string> MarkIdleFaults(std::vector<NodeFault>& faults,
+                                        const ScenarioFields& scenario,
+                                        const std::vector<std::string>& nodes);
+
+/// @return the warning that a partition or a degradation has no effect. @ingroup iot-ledger
+std::string DescribeIdleFault(const NodeFault& fault);
+
 /// @return the names in a fault's field `from`, as they are written. @ingroup iot-ledger
 std::vector<std::string> ListOtherSide(const NodeFault& fault);
 

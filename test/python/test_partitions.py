@@ -104,6 +104,55 @@ def test_an_unknown_other_side_is_refused():
         run("message", cut("field", **{"from": "moon"}))
 
 
+@pytest.mark.parametrize("fault", [
+    'type: partition, node: "*"', "type: partition, node: broker, from: broker",
+    "type: partition, node: [field, office]", "type: partition, node: publisher, from: field, oneWay: true"])
+def test_a_partition_that_separates_nothing_is_warned_of_with_its_line(tmp_path, fault):
+    path = tmp_path / "plant.yaml"
+    path.write_text(f"{PLANT}faults:\n  - {{ {fault}, at: 1s }}\n", encoding="utf-8")
+    (warning,) = il.Scenario.load(path).warnings
+
+    assert f"plant.yaml:{PLANT.count(chr(10)) + 2}: faults[].node: the partition has no effect" in warning
+
+
+@pytest.mark.parametrize("fault", [cut("publisher", **{"from": ["field", "broker"]}), cut("field")])
+def test_a_partition_that_separates_something_gets_no_warning(fault):
+    assert not il.Scenario.parse(PLANT).set("faults", [fault]).warnings
+
+
+def test_a_sweep_warns_of_each_partition_that_separates_nothing():
+    faults = ["field", '"*"', "[field, office]"]
+    text = PLANT + "sweep:\n  faults:\n" + "".join(f"    - [{{ type: partition, node: {own}, at: 1s }}]\n" for own in faults)
+    last = text.count("\n")
+
+    assert [line.split(":")[1] for line in il.Scenario.parse(text).warnings] == [str(last - 1), str(last)]
+
+
+def test_degrading_the_only_site_is_warned_of():
+    alone = il.Scenario.parse(PLANT).set("network.topology.sites", [{"name": "all", "nodes": "*"}])
+    (warning,) = alone.set("faults", [{**cut("all"), "type": "degrade", "loss": 0.1}]).warnings
+
+    assert "the degradation has no effect" in warning
+
+
+def test_a_leader_that_is_cut_off_from_itself_is_warned_of_by_the_run(tmp_path):
+    rounds = [{"label": "a", "operation": "CreateAsset", "txNumber": 2,
+               "rateControl": {"type": "fixed-rate", "opts": {"tps": 1}}}]
+    result = il.run({"network": {"fidelity": "message"}, "fabric": {"orderers": 1}, "workload": {"rounds": rounds},
+                     "faults": [cut("leader", 0, **{"from": "orderer1"})]}, out=tmp_path)
+
+    assert "partition-missed" in set(result.events["event"])
+    assert "the partition has no effect" in (tmp_path / "manifest.json").read_text(encoding="utf-8")
+
+
+def test_a_script_that_separates_nothing_is_warned_of():
+    with il.Simulation(il.Scenario.parse(PLANT).set("network.fidelity", "message")) as simulation:
+        simulation.partition("*", "1s")
+        result = simulation.finish()
+
+    assert "the partition has no effect" in (result.folder / "manifest.json").read_text(encoding="utf-8")
+
+
 def test_a_stepped_run_cuts_off_a_site():
     with il.Simulation(il.Scenario.parse(PLANT).set("network.fidelity", "message")) as simulation:
         simulation.run_until("10s")
