@@ -325,7 +325,9 @@ LedgerPart::InstallWorkload(int64_t stream)
         record(&LedgerRecorder::HandleRetried));
     m_workload->Configure(ledger.workload, m_submitter.get(), "");
     m_workload->SetEventLoop([this](uint32_t worker, Time work, std::function<void()> done) {
-        const Freezer::Scope ofNode(m_fabric.GetClients()[worker]->GetNode());
+        // An owner that is no node: a worker, and the process that it shares with its clients, keep
+        // running while one of these is frozen, as they do when one has crashed.
+        const Freezer::Scope ofWorkers(Freezer::RUN - 1);
         m_fabric.GetWorker(worker)->Submit(work, std::move(done));
     });
     m_workload->TraceConnectWithoutContext(

@@ -6,6 +6,7 @@
 
 #include "workload-worker.h"
 
+#include "ns3/freezer.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -187,6 +188,7 @@ WorkloadWorker::FinishTurn(const Turn& turn)
     }
     if (m_awaiting)
     {
+        const Freezer::Scope ofRun; // not the client whose transaction has ended
         m_awaiting = false;
         Loop();
     }

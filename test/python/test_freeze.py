@@ -158,8 +158,6 @@ def test_raft_replaces_a_silent_leader_after_its_election_timeout(fidelity, kind
 
 
 @pytest.mark.parametrize("text, table, column, start, node, working", [
-    (LEDGER, "transactions", "client", "submit_s", "client1", {"client2"}),
-    (LEDGER, "transactions", "client", "submit_s", "client2", {"client1"}),
     (LEDGER, "transactions", "client", "submit_s", "peer1.org1", {"client1", "client2"}),
     (PLATFORM, "requests", "application", "start_s", "application2", {"application1"}),
     (PLATFORM, "requests", "application", "start_s", "provider*", {"application1", "application2"}),
@@ -175,6 +173,18 @@ def test_only_the_frozen_node_stops_and_its_work_ends_later(text, table, column,
     assert set(rows.loc[rows[start].between(began + 7, began + 9.99), column]) == working
     assert use.loc[frozen & use["time_s"].between(began + 1.1, began + 10), "cpu_util"].sum() == 0
     assert set(rows["code" if table == "transactions" else "outcome"]) <= {"VALID", "ok"}
+
+
+@pytest.mark.parametrize("workers, node, at", [(1, "client1", 0), (1, "client2", 5), (2, "client1", 0), (2, "client2", 5)])
+def test_a_frozen_client_holds_up_only_its_own_transactions(workers, node, at):
+    made = scenario("message", LEDGER).set("workload.workers", workers)
+    calm, result = il.run(made).transactions, il.run(made.set("faults", [freeze(node, at, 15)]))
+    rows, (began,), (ended,) = result.transactions, times(result, "freeze"), times(result, "freeze-ended")
+    is_held = (rows["client"] == node) & rows["submit_s"].between(began, ended)
+
+    assert sorted(rows["submit_s"]) == pytest.approx(sorted(calm["submit_s"]), abs=0.05)  # so the wait is latency
+    assert is_held.sum() >= 9 and rows.loc[is_held, "endorsed_s"].between(ended, ended + 1).all()
+    assert rows.loc[rows["client"] != node, "latency_s"].max() < 1 and set(rows["code"]) == {"VALID"}
 
 
 def test_key_verification_times_out_while_a_witness_is_frozen():
