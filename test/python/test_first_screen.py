@@ -149,6 +149,29 @@ def test_swept_lists_and_maps_have_short_distinct_labels(values, labels):
     assert list(short_labels(values).values()) == labels
 
 
+@pytest.mark.parametrize("labels", [
+    {"type: compromise, node: [orderer1, orderer2], lie: omit, at: 5s": "omit by orderer1+2",
+     "type: compromise, node: [orderer3, orderer4], lie: omit, at: 5s": "omit by orderer3+4",
+     "type: compromise, node: orderer, lie: withhold, at: 5s": "withhold by orderer"},
+    {"type: freeze, node: leader, at: 5s": "freeze",
+     "type: degrade, node: leader, delay: 500ms, at: 5s": "degrade, delay 500ms",
+     "type: degrade, node: leader, loss: 1, at: 5s": "degrade, loss 1"},
+    {"type: partition, node: B, at: 5s": "partition",
+     "type: partition, node: B, from: A, oneWay: true, at: 5s, until: 9s": "partition from A, one way, until 9s"},
+    {"type: crash, node: orderer1, at: 5s": "crash orderer1", "type: link-down, node: peer, at: 5s": "link-down peer"},
+    {"type: compromise, node: leader, lie: sign, at: 5s": "sign", "type: crash, node: leader, at: 5s": "crash"},
+    {"type: crash, node: a, at: 1s}, {type: crash, node: b, at: 2s": "crash a at 1s + crash b at 2s",
+     "type: crash, node: a, at: 1s}, {type: freeze, node: b, at: 2s": "crash a at 1s + freeze b"}])
+def test_the_labels_of_swept_faults_show_what_differs(labels):
+    assert list(short_labels(f"[{{{text}}}]" for text in labels).values()) == list(labels.values())
+
+
+def test_long_labels_of_faults_differ_at_their_start():
+    texts = [f"[{{type: crash, node: [{'a' * 50}, {last}], at: 1s}}]" for last in "bc"]
+
+    assert [label[:12] for label in short_labels(texts).values()] == ["#1: crash aa", "#2: crash aa"]
+
+
 def test_a_swept_list_is_short_in_report_and_plot_and_whole_in_the_tables(tmp_path):
     lists = [str([f"Org{number}" for number in range(count)]) for count in (4, 12)]
     result, _ = write_sweep(tmp_path, {"names": lists}, 1, lambda *_: {"publishes": published([1, 2])})

@@ -18,6 +18,8 @@ from typing import Any, Iterable, Iterator, Mapping, Sequence
 
 import yaml
 
+from . import fault_labels
+
 MAX_SHOWN = 24  # characters of a swept list or map that is shown as it was written
 MAX_LABEL = 120  # bytes of a folder name; file systems allow 255
 # CPU time [s] of a run's start, and of each message and transaction by `network.fidelity`. These are our guesses for a
@@ -158,9 +160,14 @@ def short_label(text: str) -> str:
 def short_labels(texts: Iterable[str]) -> dict[str, str]:
     """Distinct short labels for all values of one swept key.
 
-    Where `short_label` gives equal ones, the labels name the fields that differ, or else are numbered.
+    Where `short_label` gives equal ones, the labels name the fields that differ, or else are numbered. Those of
+    faults always name the fields that differ.
     """
     labels = {text: short_label(text) for text in texts}
+    if all(text.startswith("[{") or text == "[]" for text in labels):
+        lists = [yaml.load(text, yaml.BaseLoader) for text in labels]
+        if any(lists) and all(map(fault_labels.are_faults, lists)):
+            return dict(zip(labels, fault_labels.label(lists)))
     if len(set(labels.values())) == len(labels):
         return labels
     fields = {text: dict(_leaves(yaml.load(text, yaml.BaseLoader))) for text in labels}
