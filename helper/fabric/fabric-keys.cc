@@ -372,6 +372,10 @@ DescribeFabric()
             "have the field node are timed from this event."},
         {"leader-elected", "This orderer became the leader of a Raft term or of a BFT view.", {
             {"channel", "The channel."}}},
+        {"leader-stepped-down",
+            "This Raft leader became a follower, because it lost its quorum, learned of a later "
+            "term or transferred its leadership.", {
+            {"channel", "The channel."}}},
         {"complaint", "A BFT orderer asked for a view change, which replaces the leader.", {
             {"channel", "The channel."},
             {"cause", "Why the orderer suspects that the leader is faulty."}}},
@@ -406,11 +410,11 @@ DescribeFabric()
             {"count", "Number of messages."}}},
         {"commits-resumed",
             "The first block after a crash of the leading orderer was committed. If the leader "
-            "changed without a crash, the event marks the new leader's first block.", {
+            "changed without a crash, the event marks the first block after the election.", {
             {"channel", "The channel."},
             {"seconds",
                 "Time since the crash. If the leader changed without a crash, the field gives the "
-                "time since the previous block was committed."}}},
+                "time since the last commit before the election."}}},
         {"failed",
             "Transactions of a workload round failed. The event is written at the end of the "
             "round, once for each combination of result code and error message. Error messages "
@@ -543,7 +547,7 @@ TransactionRow::Describe()
         Column("endorsed_s", &Row::endorsed, "s", "When the client's Endorse call returned."),
         Column("ordered_s", &Row::ordered, "s",
             "When the client's Submit call was acknowledged. With Raft, the acknowledgement means "
-            "that the leader has received the transaction, which can still be lost. With BFT, it "
+            "that one orderer has received the transaction, which can still be lost. With BFT, it "
             "means that a quorum of orderers has received the transaction."),
         Column("committed_s", &Row::committed, "s",
             "When the client's CommitStatus call returned or, with the SDK fabric-network, when "
@@ -598,6 +602,16 @@ UnconfirmedRow::Describe()
             "Number of the transaction's block. Empty unless the transaction was committed."),
         Column("validation", &Row::validation, "",
             "The transaction's TxValidationCode. Empty unless the transaction was committed."),
+        Column("cause", &Row::cause, "",
+            "Why a lost transaction is in no peer's ledger: ordered but not delivered, leader "
+            "crashed, leader stepped down, forwarded to a former leader, lost in forwarding, "
+            "omitted, configuration changed or, if none of these applies, not ordered. Empty "
+            "unless the outcome is lost."),
+        Column("orderer", &Row::orderer, "",
+            "The last orderer that handled a lost transaction, if it is known and the transaction "
+            "is in no block."),
+        Column("ordered_block", &Row::orderedBlock, "",
+            "Number of the block in which an orderer has the transaction, if no peer has it."),
     });
     // clang-format on
     return table;

@@ -58,6 +58,9 @@ struct UnconfirmedRow
     std::string_view outcome;
     std::optional<uint64_t> block;
     std::string validation;
+    std::string cause;
+    std::string orderer;
+    std::optional<uint64_t> orderedBlock;
 };
 
 /// A row of blocks.csv. @ingroup iot-ledger

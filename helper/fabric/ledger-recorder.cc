@@ -161,6 +161,10 @@ LedgerRecorder::AddAttempt(Attempts& attempts,
     {
         attempts.first = result.submitted;
     }
+    if (!result.committed.IsStrictlyNegative())
+    {
+        m_losses.Forget(result.transactionId);
+    }
     m_disagreements.HandleEnded({round, number, attempts.count, client, operation}, result);
     // A client that has given up has not heard of the conflict.
     const auto found = m_found.extract(result.transactionId);
@@ -250,6 +254,7 @@ LedgerRecorder::HandleRoundEnded(const std::string& label)
 void
 LedgerRecorder::HandleCrash(const std::string& node)
 {
+    m_losses.HandleCrash(node);
     for (const auto& [channel, leader] : m_leaders)
     {
         if (leader == node)
@@ -324,6 +329,16 @@ LedgerRecorder::MakeUnconfirmed() const
             ledgers[channel].push_back(&peer->GetLedger(channel));
         }
     }
+    std::map<std::string, std::map<std::string, uint64_t>> undelivered; // by channel and ID
+    for (const auto& [channel, own] : ledgers)
+    {
+        uint64_t height = UINT64_MAX;
+        for (const auto* ledger : own)
+        {
+            height = std::min<uint64_t>(height, ledger->GetHeight());
+        }
+        undelivered[channel] = m_losses.ListOrdered(channel, height);
+    }
     auto table = MakeCsvTable(UnconfirmedRow::Describe());
     for (const auto& transaction : m_unconfirmed)
     {
@@ -353,6 +368,19 @@ LedgerRecorder::MakeUnconfirmed() const
                     static_cast<fabric::TxValidationCode>(found->code));
             }
         }
+        const auto& ordered = undelivered[result.channel];
+        if (!row.block && ordered.count(result.transactionId) > 0)
+        {
+            row.orderedBlock = ordered.at(result.transactionId);
+        }
+        if (row.outcome == "lost")
+        {
+            const auto loss = row.orderedBlock
+                                  ? LossTracker::Loss{"ordered but not delivered", ""}
+                                  : m_losses.Explain(result.channel, result.transactionId);
+            row.cause = loss.cause;
+            row.orderer = loss.orderer;
+        }
         AddRow(table, row);
     }
     return table;
@@ -369,6 +397,7 @@ LedgerRecorder::GetBlockTimes(const std::string& channel, uint64_t number) const
 void
 LedgerRecorder::WatchOrderer(Ptr<FabricOrderer> orderer, const std::string& name)
 {
+    m_losses.Watch(*orderer, name);
     orderer->TraceConnectWithoutContext(
         "BlockCut",
         MakeSink<Text, uint64_t, Text, uint32_t, uint64_t>(
@@ -398,6 +427,12 @@ LedgerRecorder::WatchOrderer(Ptr<FabricOrderer> orderer, const std::string& name
             if (term < m_terms[channel])
             {
                 return; // a restarted BFT leader believes that it still leads its old view
+            }
+            if (term > m_terms[channel] && m_lastCommits.count(channel) > 0)
+            {
+                m_elections.emplace(
+                    channel,
+                    Interruption{m_leaders[channel], m_lastCommits[channel], Simulator::Now()});
             }
             m_terms[channel] = term;
             m_leaders[channel] = leader;
@@ -437,6 +472,10 @@ LedgerRecorder::RecordConsensusEvent(const std::string& orderer,
                      "complaint",
                      channel + " asks for view " + text + ": " + cause,
                      fields.Cause(cause));
+    }
+    else if (event == "stepped-down")
+    {
+        m_events.Add(orderer, "leader-stepped-down", channel + " term " + text, fields);
     }
     else if (event == "caught-up")
     {
@@ -508,32 +547,36 @@ void
 LedgerRecorder::RecordResumption(const std::string& channel, uint64_t number)
 {
     const auto& block = m_blocks[{channel, number}];
-    const auto last = m_blocks.find({channel, number - 1});
     const auto crash = m_crashes.find(channel);
-    const auto record = [&](Time since, const std::string& what) {
-        m_events.Add(block.leader,
+    const auto election = m_elections.find(channel);
+    const auto record = [&](const std::string& node, Time since, const std::string& what) {
+        m_events.Add(node,
                      "commits-resumed",
                      channel + " block " + std::to_string(number) + ", " +
                          std::to_string((block.firstCommit - since).GetSeconds()) + " s after " +
                          what,
                      EventFields().Channel(channel).Duration(block.firstCommit - since));
+        m_crashes.erase(channel);
+        m_elections.erase(channel);
     };
     if (block.leader.empty())
     {
         return;
     }
+    m_lastCommits[channel] = block.firstCommit;
     if (crash != m_crashes.end())
     {
-        if (block.cut >= crash->second.at) // else the crash has not kept it back
+        if (block.cut >= crash->second.since) // else the crash has not kept it back
         {
-            record(crash->second.at, "the crash of " + crash->second.leader);
-            m_crashes.erase(crash);
+            record(block.leader, crash->second.since, "the crash of " + crash->second.leader);
         }
     }
-    else if (last != m_blocks.end() && !last->second.leader.empty() &&
-             last->second.leader != block.leader)
+    // A new leader first has the blocks agreed on that its predecessor has cut.
+    else if (election != m_elections.end() && block.agreed >= election->second.elected)
     {
-        record(last->second.firstCommit, "the last of " + last->second.leader);
+        record(m_leaders[channel],
+               election->second.since,
+               "the last of " + election->second.leader);
     }
 }
 

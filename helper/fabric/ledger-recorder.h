@@ -11,6 +11,7 @@
 #include "ns3/disagreement-recorder.h"
 #include "ns3/fabric-network.h"
 #include "ns3/failure-tally.h"
+#include "ns3/loss-tracker.h"
 #include "ns3/read-conflict.h"
 
 #include <cstdint>
@@ -121,11 +122,12 @@ class LedgerRecorder
         bool IsPending() const; //!< its client was still waiting when the run ended
     };
 
-    /// Of an orderer that led.
-    struct Crash
+    /// Since when commits are missing, and which orderer led until then.
+    struct Interruption
     {
         std::string leader;
-        Time at;
+        Time since;
+        Time elected{}; //!< its successor, if it has not crashed
     };
 
     /// Counts an attempt, and writes its row of conflicts.csv if it has one.
@@ -152,7 +154,7 @@ class LedgerRecorder
     /// @return the private key with this @p hash, as some peer knows it; or else the hash, as text
     std::string NamePrivateKey(const std::string& channel, const std::string& hash) const;
     /// Writes an event if the committed block @p number is the first one cut since the leader's
-    /// crash, or since another orderer leads.
+    /// crash or, without a crash, the first one agreed on since an election.
     void RecordResumption(const std::string& channel, uint64_t number);
 
     uint64_t m_run;
@@ -167,10 +169,13 @@ class LedgerRecorder
     std::map<std::string, FailureTally> m_failures;                 //!< by round
     std::map<std::pair<std::string, uint64_t>, Block> m_blocks;     //!< by channel and number
     std::map<std::string, std::string> m_leaders; //!< names, by channel: who was elected last
-    std::map<std::string, Crash> m_crashes;       //!< by channel: the leader's, until a new block
     std::map<std::string, uint64_t> m_terms;      //!< by channel: the highest term or view
+    std::map<std::string, Time> m_lastCommits;    //!< by channel: the first commit of a block
+    std::map<std::string, Interruption> m_crashes; //!< by channel: the leader's, until a new block
+    std::map<std::string, Interruption> m_elections; //!< likewise
     std::vector<Unconfirmed> m_unconfirmed;
     std::function<bool(const FabricIdentity& creator)> m_isGuest; //!< null: there are none
+    LossTracker m_losses;
 };
 
 } // namespace iotledger

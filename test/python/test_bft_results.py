@@ -94,6 +94,7 @@ def test_raft_loses_what_a_lying_leader_acknowledges(tmp_path):
     assert found["pause"] == pytest.approx(result.blocks.query(f"agreed_s > {first}")["agreed_s"].min() - first)
     assert (found["halted"], found["misreported"], found["forked"]) == (0, 0, 0)
     assert lie_of(result).verdict == f"{found['lost']:.0f} transactions lost"
+    assert set(result.unconfirmed["cause"]) == {"omitted"} and found["undelivered"] == 0
 
 
 def test_a_timeout_is_no_loss_if_the_block_arrives_later(tmp_path):
@@ -116,6 +117,63 @@ def test_a_ledger_without_a_quorum_is_said_to_have_halted(tmp_path, capsys):
     assert any("ordering never resumed" in warning for warning in result.answer.warnings)
     ordering.Ordering().print_summary(Tables(tmp_path), None)
     assert "never ended" in capsys.readouterr().out
+
+
+def test_a_pause_that_never_ended_is_no_number_in_the_answer(tmp_path):
+    rounds = [{"label": "a", "operation": "CreateAsset", "txNumber": 6,
+               "rateControl": {"type": "fixed-rate", "opts": {"tps": 1}}}]
+    crash = {"type": "crash", "node": "orderer1", "at": "2s"}
+    scenario = {"network": {"fidelity": "message"}, "fabric": {"orderers": 1}, "workload": {"rounds": rounds},
+                "answer": "ordering.pause", "require": "ordering.pause < 1h"}
+    faults = [[{**crash, "type": "freeze", "until": "3s"}], [crash], [{**crash, "type": "freeze"}]]
+
+    answer = il.sweep({**scenario, "sweep": {"faults": faults}}, out=tmp_path / "some", jobs=1).answer
+    assert list(answer.figures[0].values) == [1] and [row[1] for row in answer.table.rows[1:]] == ["never ended"] * 2
+    assert answer.sentences[0].startswith("The longest pause in ordering never ended with faults crash or freeze; ")
+    assert answer.passed == {1: True, 2: False, 3: False}
+    assert [own["figures"][0]["name"] for own in answer.to_dict()["points"]] == [None, "never ended", "never ended"]
+
+    answer = il.sweep({**scenario, "sweep": {"faults": faults[1:]}}, out=tmp_path / "all", jobs=1).answer
+    assert answer.sentences == ["The longest pause in ordering never ended in any configuration."]
+
+    answer = il.sweep({**scenario, "faults": [crash]}, out=tmp_path / "one", jobs=1).answer
+    assert answer.sentences == ["The longest pause in ordering never ended."] and "never ended" in str(answer)
+
+
+@pytest.mark.parametrize("fabric", [(), {"OrdererType": "BFT"}], ids=["etcdraft", "BFT"])
+def test_withheld_transactions_are_said_to_be_ordered(tmp_path, fabric):
+    result = simulate(tmp_path, [{"type": "compromise", "node": "orderer*", "lie": "withhold", "until": "1h"}], 8, fabric)
+
+    rows, withheld = result.unconfirmed, result.blocks.query("agreed_s > 0 and first_commit_s != first_commit_s")
+    assert set(rows["outcome"]) == {"lost"} and set(rows["cause"]) == {"ordered but not delivered"}
+    assert set(rows["ordered_block"]) == set(withheld["number"]) and rows["block"].isna().all()
+    assert means(result)["undelivered"] == means(result)["lost"] == len(rows) > 5
+    assert lie_of(result).verdict == f"{len(rows)} transactions ordered but not delivered"
+    assert any("ordered but not delivered" in warning for warning in result.answer.warnings)
+
+
+@pytest.mark.parametrize("fault, causes", [
+    ({"type": "freeze", "node": ["orderer3", "orderer4"]}, {"forwarded to a former leader"}),
+    ({"type": "partition", "node": "leader", "from": "orderer*"}, {"leader stepped down"}),
+    ({"type": "crash", "node": "leader"}, {"leader crashed"}),
+    ({"type": "link-down", "node": "leader", "until": "1h"}, {"lost in forwarding"})], ids=lambda own: str(own)[:20])
+def test_what_raft_loses_with_its_leader_has_a_cause(tmp_path, fault, causes):
+    result = simulate(tmp_path, [{"until": "18s", **fault}], 30, {"BatchTimeout": "2s"})
+
+    lost, events = result.unconfirmed.query("outcome == 'lost'"), result.events
+    leader = events.loc[events["event"] == "leader-elected", "node"].iloc[0]
+    assert causes <= set(lost["cause"]) and "not ordered" not in set(lost["cause"])
+    assert set(lost.loc[lost["cause"] != "lost in forwarding", "orderer"]) <= {leader}
+    assert (leader in set(events.loc[events["event"] == "leader-stepped-down", "node"])) == (fault["type"] != "crash")
+
+
+def test_commits_resume_with_the_blocks_that_the_new_leader_inherits(tmp_path):
+    result = simulate(tmp_path, [{"type": "freeze", "node": ["orderer3", "orderer4"], "until": "18s"}], 30)
+
+    (resumed,) = result.events.query("event == 'commits-resumed'").itertuples()
+    commits = result.blocks["first_commit_s"]
+    assert resumed.seconds == pytest.approx(commits.diff().max()) and resumed.seconds > 18 - BEGIN
+    assert resumed.time_s == commits[commits.diff().idxmax()]
 
 
 def test_an_equivocating_raft_leader_forks_the_ledger(tmp_path):

@@ -107,7 +107,7 @@ class Answer:
                 "passed": None if self.unfinished and point not in self.failed else self.passed.get(point),
                 "figures": [{"label": own.label, "quantity": own.quantity or None, "statistic": own.statistic,
                              "unit": own.unit, "value": own.values.get(point), "ci95": own.ci95.get(point),
-                             "name": own.names.get(point)} for own in self.figures],
+                             "name": own.names.get(point, own.unended.get(point))} for own in self.figures],
                 "checks": [{"label": own.clause.text, "sign": own.clause.sign, "bound": own.clause.bound,
                             "unit": own.clause.unit, "value": own.value if math.isfinite(own.value) else None,
                             "run": own.run, "flow": own.flow or None, "passed": own.passed}

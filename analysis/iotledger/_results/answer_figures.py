@@ -31,6 +31,7 @@ WORDS = {
     r"failover\.lost": "number of acknowledged transactions lost", r"outage\.lost": "number of messages lost",
     r"ordering\.pause": "longest pause in ordering", r"ordering\.lost": "number of acknowledged transactions lost",
     r"ordering\.misreported": "number of failed Submits that were committed",
+    r"ordering\.undelivered": "number of transactions ordered but not delivered",
     r"ordering\.halted": "share of runs that halted", r"ordering\.forked": "share of runs with a fork",
     r"outage\.heard": "recovery time", r"reconnect\.wait": "time to reconnect",
     r"reconnect\.last": "time until the last client has reconnected",
@@ -52,6 +53,7 @@ ATTACKING = {"alter-data": "", "compromise": "", "forge-endorsement": "", "repla
 MANY_FAILURES = 0.01  # share of a round's transactions
 RESOURCES = {"cpu": "CPU", "link": "link", "disk": "disk"}
 ONLY_DELIVERED = " (delivered messages only)"
+NEVER_ENDED = "never ended"
 
 
 @dataclass(frozen=True)
@@ -86,6 +88,8 @@ class Figure:
     """What a rate counts: `messages`."""
     is_of_delivered: bool = False
     """Whether it is a latency that leaves out lost messages."""
+    unended: dict[int, str] = field(default_factory=dict)
+    """The points at which it is a pause that never ended, and so has no value, each with what a table says."""
 
     @property
     def wording(self) -> str:
@@ -170,7 +174,8 @@ class Reader:
             found = [self._events(term.subject)]
         if not any(found) and (term.subject or term.quantity not in conditions.QUANTITIES or term.quantity == "memory"):
             found = list(self._of_summary(term))
-        return [replace(own, entry=term.text, measure=own.measure or own.label) for own in found if own and own.values]
+        return [replace(own, entry=term.text, measure=own.measure or own.label) for own in found
+                if own and (own.values or own.unended)]
 
     def recorded(self) -> list[Figure]:
         """The means of the numbers that programmed devices recorded."""
@@ -341,9 +346,17 @@ class Reader:
             better = ("higher" if is_share and last in HIGH_SHARES else
                       "lower" if is_share or in_words[own.quantity] or last == "lost" else "")
             front = "" if statistic == "mean" and (words or is_share) else f"{statistic} "
+            own = self._without_unended(own) if own.quantity == conditions.PAUSE else own
             yield replace(own, label=front + (words or own.quantity), is_share=is_share, better=better,
                           measure=front + last if len(names) > 1 else "",
                           subject=spoken.get(subject, subject) if len(names) > 1 else "")
+
+    def _without_unended(self, pause: Figure) -> Figure:
+        """The length of a pause that never ended only tells how long clients wait, so it is not compared."""
+        unended = {point: NEVER_ENDED + f" in {round(row['mean'] * row['count'])} of {row['count']:.0f} runs" * (
+            not row["min"]) for point, row in self._rows[conditions.HALTED].items() if row["max"]}
+        return replace(pause, values={point: own for point, own in pause.values.items() if point not in unended},
+                       ci95={point: own for point, own in pause.ci95.items() if point not in unended}, unended=unended)
 
 
 def _split(pairs: Mapping[int, tuple[float, float]]) -> tuple[dict[int, float], dict[int, float]]:

@@ -27,7 +27,8 @@ def draw(answer: Answer, tables: Tables, summary: pd.DataFrame) -> list[Section]
     """A plot for each of the first entries of the answer. @param summary with short labels"""
     entries: dict[str, list[Figure]] = {}
     for figure in answer.figures:
-        entries.setdefault(figure.entry, []).append(figure)
+        if figure.values:  # else it is a pause that never ended
+            entries.setdefault(figure.entry, []).append(figure)
     frame = figures.layout(summary, tables.keys)
     found = (_of_one_point(list(entries.values()), tables) if frame.x_key is None else
              (_of_sweep(entry, tables, frame) for entry in entries.values()))
@@ -50,6 +51,7 @@ def _of_sweep(entry: Sequence[Figure], tables: Tables, frame: Frame) -> Section:
                                      {text: figure.values[point] for point, text in texts.items()},
                                      {text: figure.ci95.get(point, 0.0) for point, text in texts.items()}))
     heading = main.measure if len(shown) > 1 else main.label
+    heading += " (where it ended)" * bool(main.unended)
     if len(series) > len(CURVE_COLOURS):
         heading += f" ({len(CURVE_COLOURS)} of {len(series)} series)"
     series = series[:len(CURVE_COLOURS)]

@@ -9,12 +9,13 @@ Two values differ only if they are written differently and their confidence inte
 from __future__ import annotations
 
 import itertools
+import math
 from typing import Callable, Collection, Iterable, Sequence
 
 from .._base.points import parse_quantity
 from .._base.text import amount, listed, noun, shortened
 from .._subjects.tables import Tables
-from .answer_figures import ONLY_DELIVERED, Figure
+from .answer_figures import NEVER_ENDED, ONLY_DELIVERED, Figure
 from .conditions import ATTACKS, STAGE
 
 COUNTED = ("devices", "clients", "orderers", "organizations", "peers", "cores", "bridgedBrokers")  # as in "10 devices"
@@ -25,6 +26,8 @@ TRIVIAL = 0.02  # a relative difference that is not called one without confidenc
 
 def tell(figure: Figure, point: int) -> str:
     """A value with its unit."""
+    if point in figure.unended:
+        return figure.unended[point]
     text = amount(figure.values[point], figure.unit, figure.is_share)
     return text.replace("per second", f"{figure.counted} per second") if figure.counted else text
 
@@ -76,7 +79,7 @@ class Places:
 def lead(figures: Sequence[Figure]) -> Figure:
     """The worst of the figures of one entry, which is the one that a condition would judge."""
     sign = -1 if figures[0].better == "higher" else 1
-    return max(figures, key=lambda own: max(sign * value for value in own.values.values()))
+    return max(figures, key=lambda own: max((sign * value for value in own.values.values()), default=math.inf))
 
 
 def write(entries: Sequence[Sequence[Figure]], places: Places) -> list[str]:
@@ -101,9 +104,9 @@ def _of_one_point(figures: Sequence[Figure], point: int) -> str:
     if first.names:
         return _naming(first, point) + _share_of_stage(first, point)
     if len(figures) == 1:
-        return f"the {first.wording} is {tell(first, point)}"
+        return f"the {first.wording}{' is' * (point in first.values)} {tell(first, point)}"
     measure = figures[0].measure + ONLY_DELIVERED * any(own.is_of_delivered for own in figures)
-    ordered = sorted(figures, key=lambda own: own.values[point])
+    ordered = sorted(figures, key=lambda own: own.values.get(point, math.inf))
     groups = [(value, [own.subject for own in equal])
               for value, equal in itertools.groupby(ordered, lambda own: tell(own, point))]
     if len(groups) == 1:
@@ -160,8 +163,18 @@ def _where(points: Sequence[int], places: Places) -> str:
 
 
 def _of_sweep(figure: Figure, places: Places) -> str:
+    if not figure.unended:
+        return _of_values(figure, places)
+    subject, points = f"the {figure.wording}", sorted(figure.unended)
+    some = " in some runs" * (set(figure.unended.values()) != {NEVER_ENDED})
+    everywhere = "of every configuration" if some else "in any configuration"
+    text = f"{subject} {NEVER_ENDED}{some} {everywhere if points == places.points else _where(points, places)}"
+    return f"{text}; otherwise it{_of_values(figure, places).removeprefix(subject)}" if figure.values else text
+
+
+def _of_values(figure: Figure, places: Places) -> str:
     values = figure.values
-    lacking = len(places.points) - len(values)
+    lacking = len(places.points) - len(values) - len(figure.unended)
     rest = f"; {lacking} of {len(places.points)} points {'has' if lacking == 1 else 'have'} no value" * bool(lacking)
 
     def differ(one: int, other: int) -> bool:
@@ -171,10 +184,10 @@ def _of_sweep(figure: Figure, places: Places) -> str:
     ordered = sorted(values, key=values.__getitem__)
     low, high = ordered[0], ordered[-1]
     if tell(figure, low) == tell(figure, high):
-        where = _where(ordered, places) if lacking else "in every configuration"
+        where = _where(ordered, places) if lacking or figure.unended else "in every configuration"
         return f"the {figure.wording} is {tell(figure, low)} {where}{rest}"
     if not figure.ci95 and not figure.is_share and values[high] - values[low] < TRIVIAL * abs(values[low]):
-        where = _where(ordered, places) if lacking else "in every configuration"
+        where = _where(ordered, places) if lacking or figure.unended else "in every configuration"
         return f"the {figure.wording} is about the same {where} ({_range(figure, ordered)}){rest}"
     if not differ(low, high):
         is_flat = not any(differ(*pair) for pair in itertools.combinations(ordered, 2))

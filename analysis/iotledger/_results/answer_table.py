@@ -47,8 +47,8 @@ def of_figures(entries: Sequence[Sequence[Figure]], tables: Tables, sentences: S
     if len(figures) > MOST_COLUMNS:  # the terminal shows the first, which are then of the flow that the sentences name
         main = lead(entries[0]).subject
         figures.sort(key=lambda own: (own.subject != main, subjects.index(own.subject)))
-    return _table(_swept(tables), [(own.label, [(own, point) if point in own.values else None for point in points])
-                                   for own in figures])
+    return _table(_swept(tables), [(own.label, [(own, point) if point in own.values or point in own.unended else None
+                                                for point in points]) for own in figures])
 
 
 def of_checks(checks: Mapping[int, Sequence[Check]], tables: Tables) -> Table:
@@ -114,16 +114,19 @@ def _column(label: str, cells: Sequence[Cell]) -> tuple[str, list[str]]:
     first = known[0][0]
     if first.names:
         return label, [cell[0].names[cell[1]] if cell else NO_VALUE for cell in cells]
+    known = [(own, point) for own, point in known if point in own.values]
     factor, unit = _scale([own.values[point] for own, point in known], first.unit, first.is_share)
     is_count = not unit and all(own.values[point].is_integer() and not own.ci95.get(point) for own, point in known)
 
     def write(figure: Figure, point: int) -> str:
+        if point in figure.unended:
+            return figure.unended[point]
         value = figure.values[point] / factor
         if is_count:
             return f"{value:,.0f}"
         return digits(value, figure.ci95.get(point, 0.0) / factor, whole=100.0 if figure.is_share else math.nan)
 
-    return f"{label} [{unit}]" if unit else label, [write(*cell) if cell else NO_VALUE for cell in cells]
+    return f"{label} [{unit}]" if unit and known else label, [write(*cell) if cell else NO_VALUE for cell in cells]
 
 
 def _scale(values: Iterable[float], unit: str, is_share: bool) -> tuple[float, str]:

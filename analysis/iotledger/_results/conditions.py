@@ -55,6 +55,7 @@ NAMING = re.compile(rf"(?i)(?:the )?(?:main )?({STAGE}|{CAUSE}|{ATTACKS})(?: of 
 NO_CONDITION = "none"  # as the value of `require`
 FILLERS = ("of", "the", "rate", "ratio", "usage")
 EXAMPLE = "such as 'p95 latency < 1s and loss < 1%'"
+PAUSE, HALTED = "ordering.pause", "ordering.halted"  # in a run that has halted, the pause is only a lower bound
 UNANSWERED = 0.05  # above this share a mean counts as infinite, as a 95th percentile does
 BEYOND = 20  # operations beyond a percentile, or failed ones at the allowed share, that a trial needs
 # The share of operations that a trial resolves at least, and in place of a single one, which only a full run can show.
@@ -418,4 +419,5 @@ def _from_summary(clause: Clause, outcome: Outcome) -> list[float]:
     units = set(rows["unit"]) - {clause.unit}
     if clause.bound and units and (clause.unit != "1" or units & {"s", "B"}):
         raise ValueError(f"condition: {clause.text}: expected a value with a unit that fits '{units.pop()}'")
-    return [float(value) for value in rows[statistic]]
+    is_halted = outcome.summary["max"].get(HALTED, 0) > 0  # a pause that never ended exceeds every bound
+    return [math.inf if name == PAUSE and is_halted else float(value) for name, value in rows[statistic].items()]

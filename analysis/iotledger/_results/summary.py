@@ -134,6 +134,7 @@ has faults:
   last client stopped waiting;
 - ordering.lost [1], the number of transactions whose Submit was acknowledged, but that no peer has at the end of the
   run;
+- ordering.undelivered [1], the number of those lost transactions that an orderer has in a block;
 - ordering.misreported [1], the number of transactions whose Submit failed, but that a peer has committed;
 - ordering.forked [1], 1 if orderers or peers have different blocks with the same number, and otherwise 0.
 

@@ -22,6 +22,7 @@ FORKS = ("fork", "forked")  # the events of orderers and of peers
 # A lie has delayed transactions if one waited this many times as long as any did before the first fault.
 NOTICEABLE = 2.0
 STOPPED = "stopped"
+UNDELIVERED = "ordered but not delivered"  # a cause in unconfirmed.csv
 TITLE = "what each lie achieved, in the first run"
 COLUMNS = ("time [s]", "orderers", "lie", "result")
 
@@ -33,7 +34,8 @@ class Lie(NamedTuple):
     orderers: list[str]
     detail: str
     has_forked: bool
-    lost: int  # acknowledged transactions that no peer has
+    lost: int  # acknowledged transactions that no peer has, and that are in no block
+    undelivered: int  # those that are in a block of an orderer
     refused: int  # transactions whose Submit failed, and that no peer has
     unconfirmed: int  # transactions that were committed, but whose clients got an error or gave up
     delay: float  # [s] by which the longest wait for a commit exceeded that before the first fault; 0 if unnoticeable
@@ -44,7 +46,7 @@ class Lie(NamedTuple):
         """Its effects in words."""
         effects = ["fork"] * self.has_forked
         effects += [f"{count:,} {noun(count, 'transactions')} {word}"
-                    for count, word in ((self.lost, "lost"), (self.refused, "refused"),
+                    for count, word in ((self.lost, "lost"), (self.undelivered, UNDELIVERED), (self.refused, "refused"),
                                         (self.unconfirmed, "committed but unconfirmed")) if count]
         effects += [f"delayed by {'at least' if self.unconfirmed else 'up to'} {human(self.delay, 's')}"] * (
             self.delay > 0)
@@ -69,11 +71,12 @@ def of_run(tables: Tables, point: int, run: int) -> list[Lie]:
         later = changes[(changes["time_s"] > begin) & changes["node"].isin(own["node"])]
         end = later.groupby("node")["time_s"].min().reindex(own["node"]).fillna(math.inf).max()
         following = min(told.loc[told["time_s"] >= end, "time_s"], default=math.inf)  # a fork may show only later
-        outcomes = unconfirmed.loc[unconfirmed["endorsed_s"].between(begin, end), "outcome"]
+        during = unconfirmed[unconfirmed["endorsed_s"].between(begin, end)]
+        outcomes = during["outcome"].mask(during["cause"] == UNDELIVERED, UNDELIVERED)
         longest = waits[committed["endorsed_s"].between(begin, end)].max()
         found.append(Lie(own["time"].iloc[0], list(own["node"]), detail, bool(forks.between(begin, following).any()),
-                         int((outcomes == "lost").sum()), int((outcomes == "refused").sum()),
-                         int((outcomes == "committed").sum()),
+                         int((outcomes == "lost").sum()), int((outcomes == UNDELIVERED).sum()),
+                         int((outcomes == "refused").sum()), int((outcomes == "committed").sum()),
                          float(longest - usual) if longest > NOTICEABLE * usual else 0.0,
                          int(transactions["endorsed_s"].between(begin, end).sum())))
     return found

@@ -20,9 +20,9 @@ from .subject import Subject
 if TYPE_CHECKING:
     from .tables import Tables
 
-UNITS = {"pause": "s", "halted": "1", "lost": "1", "misreported": "1", "forked": "1"}
+UNITS = {"pause": "s", "halted": "1", "lost": "1", "misreported": "1", "forked": "1", "undelivered": "1"}
 TITLE = "ordering service under faults (means of the runs)"
-COLUMNS = ("longest pause", "acknowledged but lost", "Submit failed but committed", "fork")
+COLUMNS = ("longest pause", "acknowledged but lost", "Submit failed but committed", "fork", "causes of the losses")
 
 _runs: weakref.WeakKeyDictionary[Tables, pd.DataFrame] = weakref.WeakKeyDictionary()
 
@@ -31,7 +31,7 @@ class Ordering(Subject):
     """Endorsed transactions whose clients received no commit status."""
 
     name, chapter = "unconfirmed", "Ledger"
-    columns = ("channel", "endorsed_s", "ordered_s", "end_s", "outcome", "block")
+    columns = ("channel", "endorsed_s", "ordered_s", "end_s", "outcome", "block", "cause")
 
     def quantities(self, tables: Tables) -> Iterator[Quantity]:
         """A value for each run."""
@@ -40,10 +40,12 @@ class Ordering(Subject):
                 yield Quantity(point, f"ordering.{name}", unit, own[name], own)
 
     def warnings(self, tables: Tables) -> Iterator[str]:
-        """Says where a pause is only a lower bound, and where the ledger is no longer one chain."""
+        """Says where a pause is only a lower bound, where blocks reached no peer, and where the ledger has forked."""
         runs = of_runs(tables)
         if len(halted := runs[runs["halted"] > 0]):
-            yield f"ordering never resumed{where(tables, halted)}; that pause counts until the last client gave up"
+            yield f"ordering never resumed{where(tables, halted)}"
+        if len(undelivered := runs[runs["undelivered"] > 0]):
+            yield f"transactions were {lies.UNDELIVERED}{where(tables, undelivered)}; they count as lost"
         if len(forks := tables.events[tables.events["event"] == "fork"]):
             yield f"honest orderers wrote different blocks{where(tables, forks)}"
         if len(forks := tables.events[tables.events["event"] == "forked"]):
@@ -52,7 +54,7 @@ class Ordering(Subject):
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
         """Prints a row for each point, and one for each lie."""
         if (table := _table(tables)).rows:
-            print_table(TITLE, table.head, table.rows, texts=(*tables.names, "fork"))
+            print_table(TITLE, table.head, table.rows, texts=(*tables.names, *COLUMNS[-2:]))
         lies.print_lies(tables)
 
     def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
@@ -70,10 +72,10 @@ def of_runs(tables: Tables) -> pd.DataFrame:
         rows, events = tables.unconfirmed, tables.events
         counts = [own.groupby(["point", "run"]).size().to_dict() for own in (
             rows[rows["outcome"] == "lost"], rows[rows["block"].notna() & rows["ordered_s"].isna()],
-            events[events["event"].isin(lies.FORKS)])]
+            events[events["event"].isin(lies.FORKS)], rows[rows["cause"] == lies.UNDELIVERED])]
         _runs[tables] = pd.DataFrame(
             [(*key, pause.seconds, int(pause.is_halted), counts[0].get(key, 0), counts[1].get(key, 0),
-              int(key in counts[2])) for key, pause in pauses.of_runs(tables).items()],
+              int(key in counts[2]), counts[3].get(key, 0)) for key, pause in pauses.of_runs(tables).items()],
             columns=["point", "run", *UNITS])
     return _runs[tables][:0] if _has_only_refusals(tables) else _runs[tables]
 
@@ -94,14 +96,20 @@ def where(tables: Tables, rows: pd.DataFrame) -> str:
 
 
 def _table(tables: Tables) -> Table:
-    rows = []
+    rows, lost = [], tables.unconfirmed[tables.unconfirmed["cause"] != ""]
     for point, own in of_runs(tables).groupby("point"):
         pause = human(own["pause"].mean(), "s")
+        causes = lost.loc[lost["point"] == point, "cause"].value_counts()
         rows.append([*tables.values[point],
                      f"over {pause} (never ended{_share(own['halted'])})" if own["halted"].any() else pause,
-                     *(f"{own[name].mean():,.1f}".removesuffix(".0") for name in ("lost", "misreported")),
-                     f"yes{_share(own['forked'])}" if own["forked"].any() else "no"])
+                     *(_count(own[name].mean()) for name in ("lost", "misreported")),
+                     f"yes{_share(own['forked'])}" if own["forked"].any() else "no",
+                     ", ".join(f"{_count(count / len(own))} {cause}" for cause, count in causes.items())])
     return Table([*tables.names, *COLUMNS], rows, len(tables.keys))
+
+
+def _count(mean: float) -> str:
+    return f"{mean:,.1f}".removesuffix(".0")
 
 
 def _share(flags: pd.Series[int]) -> str:

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 # Events that explain no failure of others; `failed` is of a ledger's transactions.
 NO_REASONS = ("leader-elected", "commits-resumed", "connection-restored", "telemetry-heard", "failed", "log",
-              "private-data-reconciled")
+              "private-data-reconciled", "leader-stepped-down")
 
 
 def other_reasons(events: pd.DataFrame) -> Counter[str]:

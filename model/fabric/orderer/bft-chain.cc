@@ -167,6 +167,7 @@ BftChain::Pool(Submission submission)
     }
     if (m_context.lie == OrdererLie::OMIT)
     {
+        m_observer.handled(submission.envelope, "omitted");
         submission.done("");
         return;
     }

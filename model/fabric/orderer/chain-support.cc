@@ -215,6 +215,7 @@ ChainSupport::Add(const ConsensusChain::Submission& submission)
     m_ordering->isBusy = false;
     if (m_context.lie == OrdererLie::OMIT)
     {
+        m_observer.handled(submission.envelope, "omitted");
         return;
     }
     EnvelopeVerdict verdict;

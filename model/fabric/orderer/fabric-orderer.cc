@@ -19,6 +19,7 @@
 #include "ns3/grpc-stream.h"
 #include "ns3/integer.h"
 #include "ns3/log.h"
+#include "ns3/ordered-envelope.h"
 #include "ns3/orderer-channel.h"
 #include "ns3/pointer.h"
 #include "ns3/string.h"
@@ -198,9 +199,13 @@ FabricOrderer::GetTypeId()
                             MakeTraceSourceAccessor(&FabricOrderer::m_broadcastAnswered),
                             "ns3::iotledger::FabricOrderer::BroadcastAnsweredCallback")
             .AddTraceSource("ConsensusEvent",
-                            "Its consensus has complained, caught up, filled its pool or halted.",
+                            "Something unusual has happened in its consensus.",
                             MakeTraceSourceAccessor(&FabricOrderer::m_consensusEvent),
-                            "ns3::iotledger::FabricOrderer::ConsensusEventCallback");
+                            "ns3::iotledger::FabricOrderer::ConsensusEventCallback")
+            .AddTraceSource("TransactionHandled",
+                            "It has forwarded, accepted or dropped a transaction.",
+                            MakeTraceSourceAccessor(&FabricOrderer::m_transactionHandled),
+                            "ns3::iotledger::FabricOrderer::TransactionHandledCallback");
     return tid;
 }
 
@@ -492,6 +497,12 @@ FabricOrderer::StartChannel(const std::string& name)
     observer.noticed = [this,
                         name](const std::string& event, uint64_t number, const std::string& cause) {
         m_consensusEvent(name, event, number, cause);
+    };
+    observer.handled = [this, name](const SharedBytes& envelope, const char* action) {
+        if (!m_transactionHandled.IsEmpty())
+        {
+            m_transactionHandled(name, ReadTransactionId(envelope), action);
+        }
     };
     auto& channel = m_channels[name];
     channel = std::make_unique<OrdererChannel>(*m_context,

@@ -33,6 +33,9 @@ struct OrdererObserver
     /// See FabricOrderer::ConsensusEventCallback.
     std::function<void(const std::string& event, uint64_t number, const std::string& cause)>
         noticed;
+
+    /// See FabricOrderer::TransactionHandledCallback.
+    std::function<void(const SharedBytes& envelope, const char* action)> handled;
 };
 
 } // namespace iotledger

@@ -116,6 +116,7 @@ RaftChain::Submit(Submission submission)
         Enqueue(std::move(submission));
         return;
     }
+    m_observer.handled(submission.envelope, "accepted");
     const auto cost = m_context.costs->forwarded.Of(submission.envelope.GetSize());
     m_intake->Submit(cost, m_life.Bind([this, submission = std::move(submission)] {
         Enqueue(submission);
@@ -285,22 +286,32 @@ RaftChain::Handle(const Submission& submission)
 {
     if (m_context.lie == OrdererLie::OMIT)
     {
+        m_observer.handled(submission.envelope, "omitted");
         submission.done("");
         Done();
         return;
     }
     if (IsCandidate(m_soft.role) || m_soft.leader == 0)
     {
+        if (submission.isForwarded) // the follower has acknowledged it already
+        {
+            m_observer.handled(submission.envelope, "misdirected");
+        }
         submission.done("no Raft leader");
         Done();
     }
     else if (m_soft.leader == m_id)
     {
+        if (!submission.isForwarded)
+        {
+            m_observer.handled(submission.envelope, "accepted");
+        }
         submission.done("");
         Order(submission);
     }
     else
     {
+        m_observer.handled(submission.envelope, "forwarded");
         Forward(m_soft.leader, submission);
         Done();
     }
@@ -371,6 +382,7 @@ RaftChain::BecomeFollower()
     m_justElected = false;
     m_accepts = true;
     m_configInflight = m_confChange.has_value(); // a block in flight may be lost
+    m_observer.noticed("stepped-down", m_loop->GetStatus().hardState.term, "");
     if (lost > 0)
     {
         m_observer.lost(lost);
@@ -399,6 +411,7 @@ RaftChain::Order(const Submission& submission)
         auto verdict = Reprocess(submission);
         if (!verdict.IsAccepted())
         {
+            m_observer.handled(envelope, "invalidated");
             Begin(verdict.cost, [this] { Done(); });
             return;
         }

@@ -87,6 +87,17 @@ ReadEnvelopeHeader(std::string_view envelope)
     return EnvelopeHeader{static_cast<int32_t>(*type), *txId, *timestamp};
 }
 
+std::string
+ReadTransactionId(const SharedBytes& envelope)
+{
+    const bool isStored = envelope.GetHeadSize() == envelope.GetSize();
+    const std::string copy = isStored ? "" : envelope.ToString();
+    const auto* head = reinterpret_cast<const char*>(envelope.GetHead());
+    const auto header =
+        ReadEnvelopeHeader(isStored ? std::string_view(head, envelope.GetHeadSize()) : copy);
+    return header ? std::string(header->txId) : "";
+}
+
 std::optional<std::string_view>
 FindActionPayload(std::string_view envelope)
 {

@@ -64,6 +64,9 @@ struct EnvelopeHeader
 /// @return none: the header cannot be read
 std::optional<EnvelopeHeader> ReadEnvelopeHeader(std::string_view envelope);
 
+/// @return empty: the header cannot be read
+std::string ReadTransactionId(const SharedBytes& envelope);
+
 /// @return the encoded ChaincodeActionPayload of an endorser transaction with one action; empty:
 /// there is none; none: malformed, or there are more
 std::optional<std::string_view> FindActionPayload(std::string_view envelope);
