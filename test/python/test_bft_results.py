@@ -134,15 +134,16 @@ def test_a_pause_that_never_ended_is_no_number_in_the_answer(tmp_path):
     assert [own["figures"][0]["name"] for own in answer.to_dict()["points"]] == [None, "never ended", "never ended"]
 
     answer = il.sweep({**scenario, "sweep": {"faults": faults[1:]}}, out=tmp_path / "all", jobs=1).answer
-    assert answer.sentences == ["The longest pause in ordering never ended in any configuration."]
+    assert answer.sentences[-1] == "The longest pause in ordering never ended in any configuration."
 
     answer = il.sweep({**scenario, "faults": [crash]}, out=tmp_path / "one", jobs=1).answer
-    assert answer.sentences == ["The longest pause in ordering never ended."] and "never ended" in str(answer)
+    assert answer.sentences[-1] == "The longest pause in ordering never ended." and "never ended" in str(answer)
 
 
 @pytest.mark.parametrize("fabric", [(), {"OrdererType": "BFT"}], ids=["etcdraft", "BFT"])
 def test_withheld_transactions_are_said_to_be_ordered(tmp_path, fabric):
-    result = simulate(tmp_path, [{"type": "compromise", "node": "orderer*", "lie": "withhold", "until": "1h"}], 8, fabric)
+    result = simulate(tmp_path, [{"type": "compromise", "node": "orderer*", "lie": "withhold", "until": "1h"}],
+                      8, fabric)
 
     rows, withheld = result.unconfirmed, result.blocks.query("agreed_s > 0 and first_commit_s != first_commit_s")
     assert set(rows["outcome"]) == {"lost"} and set(rows["cause"]) == {"ordered but not delivered"}

@@ -99,9 +99,9 @@ def test_what_is_queued_goes_on_at_the_normal_rate_when_the_limit_ends(fidelity,
 
 @both
 def test_a_message_passes_through_the_rates_of_overlapping_faults(fidelity):
-    rows = run(fidelity, degrade("publisher1", 0.5, 30, maxRate="8kbps"), degrade("publisher1", 0.5, 20, maxRate="80bps"),
-               payload="1000B", interval="1s").telemetry
-    first = rows[(rows["publisher"] == "publisher1") & (rows["sent_s"] > 0.5)].sort_values("sent_s").iloc[0]
+    rows = run(fidelity, degrade("publisher1", 10, 30, maxRate="8kbps"),
+               degrade("publisher1", 10, 20, maxRate="80bps"), payload="1000B", interval="1s").telemetry
+    first = rows[(rows["publisher"] == "publisher1") & (rows["sent_s"] > 10)].sort_values("sent_s").iloc[0]
     rest = 1000 + 54 + 25 - 10 * (20 - first["sent_s"])  # [B] after 10 B/s until 20 s
 
     assert first["received_s"] == pytest.approx(20 + rest / 1000 + 0.010, abs=0.02)

@@ -175,7 +175,8 @@ def test_only_the_frozen_node_stops_and_its_work_ends_later(text, table, column,
     assert set(rows["code" if table == "transactions" else "outcome"]) <= {"VALID", "ok"}
 
 
-@pytest.mark.parametrize("workers, node, at", [(1, "client1", 0), (1, "client2", 5), (2, "client1", 0), (2, "client2", 5)])
+@pytest.mark.parametrize("workers, node, at", [
+    (1, "client1", 0), (1, "client2", 5), (2, "client1", 0), (2, "client2", 5)])
 def test_a_frozen_client_holds_up_only_its_own_transactions(workers, node, at):
     made = scenario("message", LEDGER).set("workload.workers", workers)
     calm, result = il.run(made).transactions, il.run(made.set("faults", [freeze(node, at, 15)]))

@@ -122,7 +122,8 @@ def test_a_partition_that_separates_something_gets_no_warning(fault):
 
 def test_a_sweep_warns_of_each_partition_that_separates_nothing():
     faults = ["field", '"*"', "[field, office]"]
-    text = PLANT + "sweep:\n  faults:\n" + "".join(f"    - [{{ type: partition, node: {own}, at: 1s }}]\n" for own in faults)
+    text = PLANT + "sweep:\n  faults:\n" + "".join(
+        f"    - [{{ type: partition, node: {own}, at: 1s }}]\n" for own in faults)
     last = text.count("\n")
 
     assert [line.split(":")[1] for line in il.Scenario.parse(text).warnings] == [str(last - 1), str(last)]

@@ -23,7 +23,7 @@ ATTACKS = (  # those that are attacks
 TEXTS = (  # columns that are text in every table that has them
     "Name", "application", "cause", "chaincode", "changed_in", "channel", "client", "collection", "detail",
     "difference", "end", "event", "exchange", "from", "function", "group", "host", "index", "key", "kind", "message",
-    "namespace", "node", "operation", "other_peer", "other_value", "outcome", "peer", "protocol", "provider",
+    "namespace", "node", "operation", "orderer", "other_peer", "other_value", "outcome", "peer", "protocol", "provider",
     "publisher", "query", "queue", "range_end", "reason", "receiver", "role", "round", "server", "service", "source",
     "stream", "subscriber", "target", "to", "topic", "transaction", "validation", "value", "viewer",
 )
@@ -889,8 +889,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "endorsed_s": ("real", "s", "When the client's Endorse call returned."),
             "ordered_s": (
                 "real", "s",
-                "When the client's Submit call was acknowledged. With Raft, the acknowledgement means that the "
-                "leader has received the transaction, which can still be lost. With BFT, it means that a quorum "
+                "When the client's Submit call was acknowledged. With Raft, the acknowledgement means that one "
+                "orderer has received the transaction, which can still be lost. With BFT, it means that a quorum "
                 "of orderers has received the transaction."),
             "committed_s": (
                 "real", "s",
@@ -943,6 +943,18 @@ TABLES: dict[str, dict[str, Any]] = {
             "validation": (
                 "text", "",
                 "The transaction's TxValidationCode. Empty unless the transaction was committed."),
+            "cause": (
+                "text", "",
+                "Why a lost transaction is in no peer's ledger: ordered but not delivered, leader crashed, leader"
+                " stepped down, forwarded to a former leader, lost in forwarding, omitted, configuration changed "
+                "or, if none of these applies, not ordered. Empty unless the outcome is lost."),
+            "orderer": (
+                "text", "",
+                "The last orderer that handled a lost transaction, if it is known and the transaction is in no "
+                "block."),
+            "ordered_block": (
+                "integer", "",
+                "Number of the block in which an orderer has the transaction, if no peer has it."),
         },
     },
 }
@@ -1009,12 +1021,12 @@ EVENTS: dict[str, dict[str, Any]] = {
     "commits-resumed": {
         "meaning": (
             "The first block after a crash of the leading orderer was committed. If the leader changed without a "
-            "crash, the event marks the new leader's first block."),
+            "crash, the event marks the first block after the election."),
         "fields": {
             "channel": "The channel.",
             "seconds": (
                 "Time since the crash. If the leader changed without a crash, the field gives the time since the "
-                "previous block was committed."),
+                "last commit before the election."),
         },
     },
     "complaint": {
@@ -1237,6 +1249,14 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "leader-elected": {
         "meaning": "This orderer became the leader of a Raft term or of a BFT view.",
+        "fields": {
+            "channel": "The channel.",
+        },
+    },
+    "leader-stepped-down": {
+        "meaning": (
+            "This Raft leader became a follower, because it lost its quorum, learned of a later term or "
+            "transferred its leadership."),
         "fields": {
             "channel": "The channel.",
         },
