@@ -231,3 +231,10 @@ def test_a_freeze_that_never_comes_changes_nothing(fidelity, text, table):
     armed, plain = run(fidelity, never, text=text), run(fidelity, {**never, "type": "link-down"}, text=text)
 
     assert getattr(armed, table).equals(getattr(plain, table)) and armed.resources.equals(plain.resources)
+
+
+def test_a_list_of_nodes_is_refused_by_name_in_python():
+    scenario = {"traffic": {"duration": "10s", "publishers": {"count": 2}}}
+
+    with il.Simulation(scenario) as simulation, pytest.raises(TypeError, match="expected one name, glob, role or site"):
+        simulation.freeze(["publisher1", "publisher2"], "1s")

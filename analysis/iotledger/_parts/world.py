@@ -67,6 +67,8 @@ class Controls:
 
     def _add_fault(self, kind: str, nodes: str, duration: Duration | None, others: str | Sequence[str] = (),
                    **fields: str) -> None:
+        if not isinstance(nodes, str):
+            raise TypeError(f"expected one name, glob, role or site as a string, got {nodes!r}")
         time = 0.0 if duration is None else seconds(duration)
         if duration is not None and time < 1e-9:
             raise ValueError(f"expected a duration above 0, got {duration!r}")
