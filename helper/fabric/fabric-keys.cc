@@ -507,7 +507,8 @@ DescribeFabric()
                       ConflictRow::Describe(),
                       DisagreementRow::Describe(),
                       QueryRow::Describe(),
-                      UnconfirmedRow::Describe()};
+                      UnconfirmedRow::Describe(),
+                      DecisionRow::Describe()};
     section.brings = {"workload"};
     section.checkParts = [](const ScenarioValue& scenario, const ScenarioParts& parts) {
         if (!NeedsPlatformChaincode(parts) && !scenario.Find("workload") && !parts.Has("devices") &&
@@ -643,6 +644,26 @@ BlockRow::Describe()
                                                          "block."),
         Column("last_commit_s", &Row::lastCommit, "s", "When the last peer had committed "
                                                        "the block."),
+    });
+    // clang-format on
+    return table;
+}
+
+const ResultTable&
+DecisionRow::Describe()
+{
+    using Row = DecisionRow;
+    // clang-format off
+    static const auto table = DescribeTable("decisions", ResultTable::Join::APPEND,
+        "One row per block that a BFT leader proposed and decided. A real leader logs the same two "
+        "times. The table is written only if it has a row.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("channel", &Row::channel, "", "Channel of the block."),
+        Column("block", &Row::block, "", "Block number, as in blocks.csv."),
+        Column("leader", &Row::leader, "", "The orderer that proposed the block."),
+        Column("proposed_s", &Row::proposed, "s",
+            "When the leader had verified its proposal and written it to the write-ahead log."),
+        Column("decided_s", &Row::decided, "s", "When the leader had the commits of a quorum."),
     });
     // clang-format on
     return table;

@@ -80,6 +80,19 @@ struct BlockRow
     TimeCell lastCommit;
 };
 
+/// A row of decisions.csv. @ingroup iot-ledger
+struct DecisionRow
+{
+    static const ResultTable& Describe(); //!< in fabric-keys.cc
+
+    uint64_t run{0};
+    std::string_view channel;
+    uint64_t block{0};
+    std::string_view leader;
+    TimeCell proposed;
+    TimeCell decided;
+};
+
 /// A row of queries.csv. @ingroup iot-ledger
 struct QueryRow
 {

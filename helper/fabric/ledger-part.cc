@@ -198,6 +198,10 @@ LedgerPart::Write(const std::string& folder) const
         m_couchDb->Write(folder);
     }
     m_recorder.MakeBlocks().Write(folder + "/blocks.csv");
+    if (m_recorder.GetDecisions().GetRows() > 0)
+    {
+        m_recorder.GetDecisions().Write(folder + "/decisions.csv");
+    }
     m_recorder.GetConflicts().Write(folder + "/conflicts.csv");
     m_recorder.GetDisagreements().MakeTable().Write(folder + "/disagreements.csv");
     const bool listsFaults = !m_network.faults.IsEmpty() && !m_network.faults.IsOpen();

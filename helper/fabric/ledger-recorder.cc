@@ -68,6 +68,7 @@ LedgerRecorder::LedgerRecorder(uint64_t run, EventLog& events)
       m_events(events),
       m_transactions(MakeCsvTable(TransactionRow::Describe())),
       m_conflicts(MakeCsvTable(ConflictRow::Describe())),
+      m_decisions(MakeCsvTable(DecisionRow::Describe())),
       m_disagreements(run)
 {
 }
@@ -276,6 +277,12 @@ LedgerRecorder::GetConflicts() const
     return m_conflicts;
 }
 
+const CsvTable&
+LedgerRecorder::GetDecisions() const
+{
+    return m_decisions;
+}
+
 const DisagreementRecorder&
 LedgerRecorder::GetDisagreements() const
 {
@@ -420,6 +427,18 @@ LedgerRecorder::WatchOrderer(Ptr<FabricOrderer> orderer, const std::string& name
             {
                 block.agreed = Simulator::Now();
             }
+        }));
+    orderer->TraceConnectWithoutContext(
+        "ProposalDecided",
+        MakeSink<Text, uint64_t, Time>([this, name](Text channel, uint64_t number, Time proposed) {
+            DecisionRow row;
+            row.run = m_run;
+            row.channel = channel;
+            row.block = number;
+            row.leader = name;
+            row.proposed = proposed;
+            row.decided = Simulator::Now();
+            AddRow(m_decisions, row);
         }));
     orderer->TraceConnectWithoutContext(
         "LeaderElected",

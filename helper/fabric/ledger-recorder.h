@@ -31,8 +31,8 @@ struct ConflictRow;
 
 /**
  * @ingroup iot-ledger
- * @brief Makes transactions.csv, blocks.csv, conflicts.csv and unconfirmed.csv, and writes
- * elections, losses and failures to the event log.
+ * @brief Makes transactions.csv, blocks.csv, decisions.csv, conflicts.csv and unconfirmed.csv, and
+ * writes elections, losses and failures to the event log.
  *
  * fabric-keys.cc has the columns. The row of a block says when and why its leader cut it, when the
  * first orderer knew that it was agreed on, and when the first and the last peer had committed it.
@@ -72,6 +72,7 @@ class LedgerRecorder
 
     const CsvTable& GetTransactions() const;
     const CsvTable& GetConflicts() const;
+    const CsvTable& GetDecisions() const;
     const DisagreementRecorder& GetDisagreements() const;
     CsvTable MakeBlocks() const; //!< in order of channel and number
 
@@ -161,6 +162,7 @@ class LedgerRecorder
     EventLog& m_events;
     CsvTable m_transactions;
     CsvTable m_conflicts;
+    CsvTable m_decisions;
     DisagreementRecorder m_disagreements;
     std::vector<const FabricPeer*> m_peers; //!< that are watched
     /// Channels and conflicts whose clients have not ended their attempts yet, by transaction id.

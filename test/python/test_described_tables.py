@@ -143,8 +143,8 @@ def test_these_runs_have_rows_in_nearly_every_table(results):
     filled = {path.stem for result in results.values() for path in result.folder.glob("*.csv")
               if path.read_text(encoding="utf-8").count("\n") > 1}
 
-    # Random scenarios, test_disagreements.py, test_couchdb.py and the tests of serve have these.
-    assert set(TABLES) - filled - {"disagreements", "queries"} == {"conflicts", "guests"}
+    # Random scenarios, test_disagreements.py, test_couchdb.py, test_fabric_3.py and the tests of serve have these.
+    assert set(TABLES) - filled - {"decisions", "disagreements", "queries"} == {"conflicts", "guests"}
 
 
 @pytest.mark.parametrize("old, new, fault", [

@@ -15,7 +15,7 @@ HEADER = "run,ordering,orderers,BatchTimeout,MaxMessageCount,load,in_flight,n,tx
 
 def compare(out, *names):
     experiments = [own for own in fabric_3_runs.read_experiments() if own.name in names]
-    assert len(experiments) == len(names) and not set(names) & set(fabric_3_runs.FITTED)
+    assert len(experiments) == len(names)
     return {(row.source, row.item): row for row in fabric_3.compare(experiments, out, 1, repetitions=1)}
 
 
@@ -92,10 +92,59 @@ def test_own_runs_are_compared(tmp_path, capsys):
     assert "1 of 1 values of runs that were not fitted" in capsys.readouterr().out
 
 
+def test_runs_with_similar_names_are_repeats_only_if_their_settings_agree(tmp_path):
+    sizes = {"size-4": 4, "size-7": 7, "same-1": 4, "same-2": 4, "same-3": 5}
+    rows = "".join(f"{name},BFT,{orderers},1s,5,closed,10,20,5\n" for name, orderers in sizes.items())
+    (tmp_path / "summary.csv").write_text(HEADER + rows, encoding="utf-8")
+
+    assert {own.name: len(own.runs) for own in fabric_3_runs.read_experiments(tmp_path)} == {
+        "size-4": 1, "size-7": 1, "same": 2, "same-3": 1}
+
+
+def test_tables_of_transactions_and_blocks_give_the_arrivals_and_the_timers_phase(tmp_path, capsys):
+    """The first block is proposed 0.3 s after the first transaction, and the second 1 s after its decision."""
+    (tmp_path / "summary.csv").write_text(
+        "run,ordering,orderers,state,BatchTimeout,MaxMessageCount,RequestBatchMaxInterval,load,rate,n,lat_mean_ms\n"
+        "mine,BFT,5,LevelDB,2s,10,1s,poisson,5,3,510\nother,BFT,5,CouchDB,2s,10,1s,poisson,5,3,510\n", encoding="utf-8")
+    (tmp_path / "runs").mkdir()
+    (tmp_path / "runs" / "mine.csv").write_text("org,t_submit\n1,0.1\n2,0.3\n1,0.4\n", encoding="utf-8")
+    (tmp_path / "runs" / "mine.blocks.csv").write_text("tx,t_proposed\n2,0.4\n1,1.42\n", encoding="utf-8")
+
+    assert cli.main(["reproduce", "validation", "--runs", str(tmp_path), "--out", str(tmp_path / "out")]) == 0
+    printed = capsys.readouterr().out
+    assert "1 of 1 values of runs that were not fitted" in printed
+    assert "left out, as not CreateAsset with LevelDB and two peers: other" in printed
+
+
+def test_unrecorded_pauses_give_the_measured_rate(tmp_path):
+    (tmp_path / "summary.csv").write_text(
+        "run,ordering,orderers,delay_ms,BatchTimeout,MaxMessageCount,load,in_flight,n,tps,lat_mean_ms\n"
+        "mine,BFT,4,10,2s,10,closed with pauses,1,200,4,100\n", encoding="utf-8")
+
+    experiment, = fabric_3_runs.read_experiments(tmp_path)
+
+    assert experiment.arrivals[-1] / 199 == pytest.approx(250, rel=0.05)
+    assert experiment.settings["relay_delay_ms"] == 10
+
+
+def test_a_decision_begins_after_the_leader_has_verified_the_block(tmp_path):
+    """SmartBFT, internal/bft/view.go: "Processed proposal" is logged after verifyProposal and the log's sync."""
+    work = {"txNumber": 40, "rateControl": {"type": "closed-loop", "opts": {"slots": 20}}}
+    bft, raft = (il.run(fabric_3_runs.make_network("decisions", ordering, 4, work), out=tmp_path / ordering)
+                 for ordering in ("BFT", "Raft"))
+
+    rows = bft.blocks.merge(bft.decisions, left_on="number", right_on="block")
+    assert len(rows) == len(bft.blocks) and set(rows["leader"]) == {"orderer1"}
+    assert (rows["proposed_s"] - rows["cut_s"] > 320e-6).all()  # the profile's SyncLatency
+    assert (rows["proposed_s"] < rows["agreed_s"]).all() and (rows["agreed_s"] <= rows["decided_s"]).all()
+    assert raft.decisions.empty and not (tmp_path / "Raft" / "decisions.csv").exists()
+
+
 @pytest.mark.parametrize("row, message", [
     ("mine,Kafka,3,1s,5,closed,10,20,5", "row 2: ordering: expected one of Raft, BFT"),
     ("mine,Raft,3,1s,5,poisson,,20,5", "row 2: rate: expected a number above 0"),
     ("my run,Raft,3,1s,5,closed,10,20,5", "row 2: run: expected a name"),
+    ("mine,Raft,3,1s,5,closed,10,20,5\n" * 2, "row 3: run: expected a name that no other row has"),
     ("mine,Raft,3,soon,5,closed,10,20,5", "row 2: fabric.BatchTimeout: expected"),
 ])
 def test_a_wrong_row_is_refused(row, message, tmp_path, capsys):

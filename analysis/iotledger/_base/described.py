@@ -22,10 +22,10 @@ ATTACKS = (  # those that are attacks
 
 TEXTS = (  # columns that are text in every table that has them
     "Name", "application", "cause", "chaincode", "changed_in", "channel", "client", "collection", "detail",
-    "difference", "end", "event", "exchange", "from", "function", "group", "host", "index", "key", "kind", "message",
-    "namespace", "node", "operation", "orderer", "other_peer", "other_value", "outcome", "peer", "protocol", "provider",
-    "publisher", "query", "queue", "range_end", "reason", "receiver", "role", "round", "server", "service", "source",
-    "stream", "subscriber", "target", "to", "topic", "transaction", "validation", "value", "viewer",
+    "difference", "end", "event", "exchange", "from", "function", "group", "host", "index", "key", "kind", "leader",
+    "message", "namespace", "node", "operation", "orderer", "other_peer", "other_value", "outcome", "peer", "protocol",
+    "provider", "publisher", "query", "queue", "range_end", "reason", "receiver", "role", "round", "server", "service",
+    "source", "stream", "subscriber", "target", "to", "topic", "transaction", "validation", "value", "viewer",
 )
 
 PROFILE_KEYS = (  # keys that name a profile
@@ -339,6 +339,22 @@ TABLES: dict[str, dict[str, Any]] = {
                 "text", "",
                 "Private data collection of the key. Empty for the public state. Blocks contain only the hash of "
                 "a key in a collection, but the column key shows the key itself if any peer has seen it."),
+        },
+    },
+    "decisions": {
+        "row": (
+            "One row per block that a BFT leader proposed and decided. A real leader logs the same two times. The"
+            " table is written only if it has a row."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "channel": ("text", "", "Channel of the block."),
+            "block": ("integer", "", "Block number, as in blocks.csv."),
+            "leader": ("text", "", "The orderer that proposed the block."),
+            "proposed_s": (
+                "real", "s",
+                "When the leader had verified its proposal and written it to the write-ahead log."),
+            "decided_s": ("real", "s", "When the leader had the commits of a quorum."),
         },
     },
     "deliveries": {

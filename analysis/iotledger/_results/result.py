@@ -62,6 +62,7 @@ class Result:
     guests = _described("guests")
     transactions = _described("transactions")
     unconfirmed = _described("unconfirmed")
+    decisions = _described("decisions")
     conflicts = _described("conflicts")
     disagreements = _described("disagreements")
     blocks = _described("blocks")

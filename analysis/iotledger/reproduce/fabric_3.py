@@ -25,7 +25,7 @@ from .._runs import sweeps
 from .._runs.scenario import Scenario
 from .comparison import Comparison, write_csv
 from .fabric_3_bytes import measure_metadata, measure_traffic
-from .fabric_3_runs import MEASURED, Experiment, make_scenario, read_experiments
+from .fabric_3_runs import MEASURED, ORDERINGS, Experiment, list_left_out, make_scenario, read_experiments
 from .validation_runs import ROUND
 
 REPETITIONS = 3
@@ -78,9 +78,16 @@ def run(out: Path, jobs: int | None, folder: Path = MEASURED, stream: IO[str] | 
 
     @throws RunsError for what the folder holds; SweepError if a run failed
     """
-    rows = compare(read_experiments(folder), out, jobs, progress=for_stream())
+    experiments = read_experiments(folder)
+    rows = compare(experiments, out, jobs, progress=for_stream())
     write_csv(rows, out / "comparison.csv")
     print_results(rows, stream)
+    for column in ("rate", "lat_mean_ms", "cpu_peer"):
+        if spreads := _spreads(experiments, column):
+            print(f"{QUANTITIES[column].name}: real repeats differ by {np.median(spreads):.0f} % in the median, and by "
+                  f"up to {max(spreads):.0f} %", file=stream)
+    if names := list_left_out(folder):
+        print(f"left out, as not CreateAsset with LevelDB and two peers: {', '.join(names)}", file=stream)
     print(f"results: {out / 'comparison.csv'}", file=stream)
 
 
@@ -124,8 +131,9 @@ def measure(folder: Path, real: Mapping[str, Any]) -> dict[str, Any]:
     """A simulated run as a row of summary.csv. @param real the row of the run that it repeats"""
     table = pd.read_csv(folder / "transactions.csv")
     table = table[table["round"] == ROUND]
-    if not (table["code"] == "VALID").all():
-        raise ValueError(f"{folder}: expected only valid transactions, got {', '.join(sorted(set(table['code'])))}")
+    if not (is_valid := table["code"] == "VALID").any():
+        raise ValueError(f"{folder}: expected valid transactions, got {', '.join(sorted(set(table['code'])))}")
+    table = table[is_valid]  # under overload, a call can fail in the real network too
     blocks = pd.read_csv(folder / "blocks.csv")
     blocks = blocks[blocks["number"].isin(table["block"])]
     begin, end, last = table["submit_s"].min(), table["end_s"].max(), table["submit_s"].max()
@@ -140,12 +148,20 @@ def measure(folder: Path, real: Mapping[str, Any]) -> dict[str, Any]:
         "submit_ms": 1e3 * (table["ordered_s"] - table["endorsed_s"]).mean(),
         "tx_per_block": blocks["transactions"].mean(), "tx_per_block_max": blocks["transactions"].max(),
         "envelope_bytes": table["envelope_bytes"].mean(), "block_bytes": blocks["bytes"].mean(),
-        "leader_decided_p50_ms": 1e3 * (blocks["agreed_s"] - blocks["cut_s"]).median(),
+        "leader_decided_p50_ms": 1e3 * _measure_decisions(folder, blocks).median(),
         **measure_metadata(folder, blocks["number"].tolist()), **measure_traffic(folder, begin, end),
         **_measure_resources(folder, begin, end)}
     if math.isnan(real["tps_steady"]):
         found["tps_steady"] = math.nan
     return found
+
+
+def _measure_decisions(folder: Path, blocks: pd.DataFrame) -> pd.Series:
+    """[s] between a real leader's two log lines. A BFT leader writes the first one after verifying its proposal."""
+    if not (folder / "decisions.csv").exists():
+        return blocks["agreed_s"] - blocks["cut_s"]
+    decisions = pd.read_csv(folder / "decisions.csv")
+    return (decisions["decided_s"] - decisions["proposed_s"])[decisions["block"].isin(blocks["number"])]
 
 
 def _measure_resources(folder: Path, begin: float, end: float) -> dict[str, float]:
@@ -208,8 +224,14 @@ def _shares(rows: Sequence[Comparison]) -> list[Comparison]:
                        bft.simulated / raft.simulated, TIME_PERCENT, bft.role) for bft, raft in pairs if raft]
 
 
+def _spreads(experiments: Sequence[Experiment], column: str) -> list[float]:
+    """For each quiet experiment with repeats, by how much its largest real value exceeds its smallest [%]."""
+    values = ([derive(run)[column] for run in own.runs] for own in experiments if own.is_quiet and len(own.runs) > 1)
+    return [100 * (max(own) / min(own) - 1) for own in values if all(value > 0 for value in own)]
+
+
 def print_results(rows: Sequence[Comparison], stream: IO[str] | None = None) -> None:
-    """Prints the main values of each experiment, then the errors of each quantity in the experiments not fitted."""
+    """Prints the main values of each experiment, then the errors of each quantity."""
     console = Console(file=stream, highlight=False, markup=False, emoji=False)
     if not console.is_terminal:
         console.width = 170
@@ -223,12 +245,11 @@ def print_results(rows: Sequence[Comparison], stream: IO[str] | None = None) -> 
     for row in rows:
         if row.item == SHARE:
             console.print(f"{SHARE}, {row.source} ({row.role}): {_pair(row)}")
-    table = Table("quantity", "tolerance", "Raft", "BFT", header_style="bold",
-                  title="Runs that were not fitted: values within the tolerance, median and largest error")
-    checked = [row for row in rows if row.role == "check"]
+    conditions = [f"{ordering}, {use}" for use in ("check", "fit") for ordering in ORDERINGS]
+    table = Table("quantity", "tolerance", *conditions, header_style="bold",
+                  title="Values within the tolerance, median and largest error (check: runs that were not fitted)")
     for item, limit in [*((own.name, own.limit) for own in QUANTITIES.values()), (SHARE, TIME_PERCENT)]:
-        cells = [_summarize([row for row in checked if row.item == item and row.condition.startswith(ordering)])
-                 for ordering in ("Raft", "BFT")]
+        cells = [_summarize([row for row in rows if (row.item, row.condition) == (item, own)]) for own in conditions]
         if any(cells):
             table.add_row(item, f"{limit:g} %", *cells)
     console.print(table)

@@ -22,16 +22,19 @@ from .validation_runs import ROUND, RunsError
 MEASURED = Path(__file__).with_name("fabric-3-runs")
 COSTS = "epyc-2-core-3.1"
 # The experiments that tools/fit_fabric_3.py reads.
-FITTED = ("leveldb-create-k1", "raft4-50tps", "raft4-full1-k40", "raft4-k100", "alt-raft4-full100")
-# The experiments from whose CPU times the default of the orderer's VoteCost was estimated.
-ESTIMATED = ("bft4-lone", "bft7-lone", "bft4-full1-k40", "bft7-k100")
+FITTED = ("leveldb-create-k1", "leveldb-create-k10", "raft4-50tps", "raft4-full1-k40", "raft4-k100",
+          "alt-raft4-full100", "bft4-lone", "bft7-lone", "bft4-500ms-100-50tps", "bft4-d25-k100", "bft4-full1-k40",
+          "bft4-full100-k300", "bft7-k100")
+# The rows that can be simulated have these cells, or not these columns.
+SIMULATED = {"function": "CreateAsset", "state": "LevelDB", "peers": "2"}
 QUIET = 0.12  # cores that other programs may have used in a run whose times are compared
-REPEAT = re.compile(r"-r2(?=-|$)|(?<=[a-z0-9])-[1-4]$")  # what sets the name of a repeat apart
+REPEAT = re.compile(r"-r\d(?=-|$)|(?<=[a-z0-9])-[1-9]$")  # what sets the name of a repeat apart
+SAME_PHASE = 0.05  # [s] by which first_block_s may differ between repeats
 NEEDED = ("run", "ordering", "orderers", "batchtimeout", "maxmessagecount", "load", "n")
 KINDS = {**dict.fromkeys(("orderers", "maxmessagecount", "in_flight", "n"), COUNT), **dict.fromkeys((
-    "relay_delay_ms", "rate", "tps", "tps_steady", "lat_mean_ms", "lat_p95_ms", "endorse_ms", "submit_ms",
-    "tx_per_block", "tx_per_block_max", "envelope_bytes", "block_bytes", "metadata_bytes_peer", "signatures",
-    "leader_decided_p50_ms", "bytes_among_orderers", "bytes_peers_to_orderers", "bytes_orderers_to_peers",
+    "delay_ms", "relay_delay_ms", "rate", "tps", "tps_steady", "lat_mean_ms", "lat_p95_ms", "endorse_ms",
+    "submit_ms", "tx_per_block", "tx_per_block_max", "envelope_bytes", "block_bytes", "metadata_bytes_peer",
+    "signatures", "leader_decided_p50_ms", "bytes_among_orderers", "bytes_peers_to_orderers", "bytes_orderers_to_peers",
     "cpu_leader_s", "cpu_follower_s", "cpu_peer_s", "cpu_chaincode_s", "cpu_client_s", "cpu_window_s",
     "other_cores", "first_block_s"), NUMBER)}
 KEYS = {"fabric.BatchTimeout": "batchtimeout",
@@ -42,9 +45,12 @@ KEYS = {"fabric.BatchTimeout": "batchtimeout",
 # The real networks had ordered transactions before a run, so their gateways were connected to the orderers.
 WARM_UP = {"label": "warm-up", "operation": "CreateAsset", "txNumber": 30, "report": False,
            "rateControl": {"type": "closed-loop", "opts": {"slots": 30}}}
+# Where the phase of BFT's batch timer matters, the warm-up ends with a block of one transaction.
+LAST_WARM_UP = {**WARM_UP, "label": "last-warm-up", "txNumber": 1}
+COMMIT_LAG = 0.012  # [s] from the decision of that block to the end of its round
 PAUSE = 1.0  # [s] after the warm-up
-COMMIT_LAG = 0.04  # [s] from the last decision of the warm-up to its end
 BFT_INTERVAL = "50ms"  # of fabric-samples
+LONG_INTERVAL = 0.1  # [s] of RequestBatchMaxInterval, above which its phase matters
 ORDERINGS = ("Raft", "BFT")
 LOADS = ("closed", "closed with pauses", "poisson", "fixed")
 
@@ -65,7 +71,7 @@ class Experiment:
     @property
     def use(self) -> str:
         """fit if a cost was derived from it, otherwise check."""
-        return "fit" if self.name in (*FITTED, *ESTIMATED) else "check"
+        return "fit" if self.name in FITTED else "check"
 
     @property
     def is_quiet(self) -> bool:
@@ -87,28 +93,63 @@ def is_fabric_3(folder: Path) -> bool:
 def read_experiments(folder: Path = MEASURED) -> list[Experiment]:
     """The runs of CreateAsset with LevelDB and two peers in a folder's summary.csv. @throws RunsError"""
     path = folder / "summary.csv"
-    runs: dict[str, list[dict[str, Any]]] = {}
+    repeats: dict[str, list[dict[str, Any]]] = {}
     try:
         table = SavedTable(path, NEEDED, KINDS)
-        for row in table.rows:
-            if all(row.cells.get(column) == value for column, value in
-                   (("function", "CreateAsset"), ("state", "LevelDB"), ("peers", "2")) if column in table.columns):
-                run = _read_run(table, row)
-                try:
-                    make_scenario(Experiment("run", [run], ()), folder)
-                except ValueError as error:
-                    raise RunsError(f"{path}: row {row.line}: {str(error).partition(': ')[2]}") from None
-                # A run that began at another phase of BFT's batch timer is no repeat.
-                name = REPEAT.sub("", run["run"]) if math.isnan(run["first_block_s"]) else run["run"]
-                runs.setdefault(name, []).append(run)
         arrivals = _read_arrivals(folder / "arrivals.csv")
+        for row in table.rows:
+            if not _is_simulated(table, row):
+                continue
+            run = _read_run(table, row)
+            if run["run"] in (other["run"] for own in repeats.values() for other in own):
+                raise table.error(row, "run", "a name that no other row has")
+            try:
+                make_scenario(Experiment("run", [run], ()), folder)
+            except ValueError as error:
+                raise RunsError(f"{path}: row {row.line}: {str(error).partition(': ')[2]}") from None
+            _read_details(folder / "runs", run, arrivals)
+            repeats.setdefault(REPEAT.sub("", run["run"]), []).append(run)
     except OSError as error:
-        raise RunsError(f"{path}: expected a table of runs, got {error.strerror or error}") from None
+        raise RunsError(f"{error.filename or path}: expected a table of runs, got {error.strerror or error}") from None
     except TableError as error:
         raise RunsError(error) from None
-    if not runs:
-        raise RunsError(f"{path}: expected a row for each run, got none")
-    return [Experiment(name, own, arrivals.get(own[0]["run"], ())) for name, own in runs.items()]
+    if not repeats:
+        raise RunsError(f"{path}: expected a row for each run of CreateAsset with LevelDB and two peers, got none")
+    return [Experiment(name, own, arrivals.get(own[0]["run"]) or _invent_arrivals(own[0]))
+            for stem, runs in repeats.items() for name, own in _group(stem, runs).items()]
+
+
+def list_left_out(folder: Path) -> list[str]:
+    """The names of the rows of a folder's summary.csv that read_experiments leaves out."""
+    table = SavedTable(folder / "summary.csv", NEEDED, KINDS)
+    return [row.cells.get("run", f"row {row.line}") for row in table.rows if not _is_simulated(table, row)]
+
+
+def _is_simulated(table: SavedTable, row: Row) -> bool:
+    return all(row.cells.get(column) == value for column, value in SIMULATED.items() if column in table.columns)
+
+
+def _group(stem: str, runs: Sequence[dict[str, Any]]) -> dict[str, list[dict[str, Any]]]:
+    """Runs with similar names, by experiment. Only a group that has no rival is named by the stem."""
+    groups: list[list[dict[str, Any]]] = []
+    for run in runs:
+        if group := next((own for own in groups if _is_repeat(own[0], run)), None):
+            group.append(run)
+        else:
+            groups.append([run])
+    several = [own for own in groups if len(own) > 1]
+    is_free = len(several) == 1 and stem not in (own[0]["run"] for own in groups)
+    return {stem if is_free and len(own) > 1 else own[0]["run"]: own for own in groups}
+
+
+def _is_repeat(one: Mapping[str, Any], other: Mapping[str, Any]) -> bool:
+    def agree(column: str, tolerance: float) -> bool:
+        return bool(np.isclose(one[column], other[column], rtol=0, atol=tolerance, equal_nan=True))
+
+    return (all(str(one.get(column)) == str(other.get(column))
+                for column in ("ordering", "orderers", "load", "in_flight", "rate", *KEYS.values()))
+            and agree("first_block_s", SAME_PHASE)
+            and agree("relay_delay_ms", 0.1 * np.nan_to_num(one["relay_delay_ms"])))
 
 
 def _read_run(table: SavedTable, row: Row) -> dict[str, Any]:
@@ -121,7 +162,44 @@ def _read_run(table: SavedTable, row: Row) -> dict[str, Any]:
     for column in ("orderers", "maxmessagecount", "n", "in_flight" if run["load"].startswith("closed") else "rate"):
         if not run[column] > 0:
             raise table.error(row, column, "a number above 0")
+    if math.isnan(run["relay_delay_ms"]) and run["delay_ms"] > 0:
+        run["relay_delay_ms"] = run["delay_ms"]
     return run
+
+
+def _read_details(folder: Path, run: dict[str, Any], arrivals: dict[str, list[int]]) -> None:
+    """Adds the arrival times and first_block_s that a run lacks, if it has tables of its transactions and blocks."""
+    name, begin = run["run"], 0.0
+    if times := sorted(_read_numbers(folder / f"{name}.csv", "t_submit")):
+        begin = times[0]
+        if run["load"] != "closed" and len(times) == run["n"]:
+            arrivals.setdefault(name, [round(1e3 * (time - begin)) for time in times])
+    if run["ordering"] == "BFT" and math.isnan(run["first_block_s"]) and _get_interval(run) > LONG_INTERVAL:
+        sizes, proposed = (_read_numbers(folder / f"{name}.blocks.csv", column) for column in ("tx", "t_proposed"))
+        if sizes and proposed and sizes[0] < run["maxmessagecount"]:
+            run["first_block_s"] = proposed[0] - begin
+
+
+def _read_numbers(path: Path, column: str) -> list[float]:
+    if not path.exists():
+        return []
+    table = SavedTable(path, (column,), {column: NUMBER})
+    return [number for row in table.rows if not math.isnan(number := table.number(row, column))]
+
+
+def _invent_arrivals(run: Mapping[str, Any]) -> list[int]:
+    """For a run of one transaction at a time with unrecorded pauses: random pauses that give the measured rate."""
+    pause = 1e3 / run["tps"] - run["lat_mean_ms"] if run["tps"] > 0 else math.nan  # [ms]
+    if run["load"] != "closed with pauses" or run["in_flight"] != 1 or not pause > 0:
+        return []
+    gaps = run["lat_mean_ms"] + pause * np.random.default_rng(1).uniform(0.5, 1.5, int(run["n"]) - 1)
+    return [round(time) for time in np.cumsum([0, *gaps])]
+
+
+def _get_interval(run: Mapping[str, Any]) -> float:
+    """RequestBatchMaxInterval [s]."""
+    text = run.get("requestbatchmaxinterval") or BFT_INTERVAL
+    return float((parse_quantity(text.replace(" ", "")) or (math.nan,))[0])
 
 
 def _read_arrivals(path: Path) -> dict[str, list[int]]:
@@ -171,16 +249,17 @@ def make_scenario(experiment: Experiment, inputs: Path) -> Scenario:
     """
     row = experiment.settings
     orderers = int(row["orderers"])
+    has_phase = row["ordering"] == "BFT" and not math.isnan(row["first_block_s"])
     scenario = make_network(experiment.name, row["ordering"], orderers,
-                            {"txNumber": int(row["n"]), "rateControl": _rate_control(experiment, inputs)}, [WARM_UP])
+                            {"txNumber": int(row["n"]), "rateControl": _rate_control(experiment, inputs)},
+                            [WARM_UP, LAST_WARM_UP] if has_phase else [WARM_UP])
     for key, column in KEYS.items():
         if value := row.get(column):
             scenario.set(key, value.replace(" ", "") if isinstance(value, str) else int(value))
-    if row["ordering"] == "BFT" and not math.isnan(row["first_block_s"]):
+    if has_phase:
         # The batch timer has run freely since the warm-up's last decision. This pause gives it the real run's phase.
-        text = row.get("requestbatchmaxinterval") or BFT_INTERVAL
-        interval = (parse_quantity(text.replace(" ", "")) or (math.nan,))[0]
-        scenario.set("workload.roundPause", f"{PAUSE + -(PAUSE + COMMIT_LAG + row['first_block_s']) % interval:.3f}s")
+        pause = PAUSE + -(PAUSE + COMMIT_LAG + row["first_block_s"]) % _get_interval(row)
+        scenario.set("workload.roundPause", f"{pause:.3f}s")
     if not math.isnan(delay := row["relay_delay_ms"]):
         # The relays delayed only the connections between orderers, so each of those is a site.
         sites = [{"name": f"site{number}", "nodes": [f"orderer{number}"]} for number in range(1, orderers + 1)]

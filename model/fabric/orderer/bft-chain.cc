@@ -330,7 +330,13 @@ BftChain::Save(const BftRecord& record)
     m_thread.Await([this, bytes](BftThread::Task done) {
         m_context.environment.disk->WriteAndSync(bytes, std::move(done));
     });
-    m_thread.Do([this, saved = std::make_shared<const BftRecord>(record)] { m_log = saved; });
+    m_thread.Do([this, isProposed, saved = std::make_shared<const BftRecord>(record)] {
+        m_log = saved;
+        if (isProposed && IsLeader())
+        {
+            m_ownProposal = {saved->proposal->digest, Simulator::Now()};
+        }
+    });
 }
 
 BftProposalPtr
@@ -426,7 +432,11 @@ BftChain::Deliver(const BftDecision& decision)
         return;
     }
     m_thread.Compute(m_context.costs->decide.Of(block.GetBytes().GetSize()));
-    m_thread.Await([this, block](BftThread::Task done) {
+    m_thread.Await([this, block, proposal = decision.proposal](BftThread::Task done) {
+        if (proposal->digest == m_ownProposal.digest)
+        {
+            m_observer.decided(block.GetNumber(), m_ownProposal.sent);
+        }
         NoteAgreement(m_ledger.GetConfig().channel,
                       block.GetNumber(),
                       IsLeader(),

@@ -87,6 +87,13 @@ class BftChain : public ConsensusChain, private BftApplication
     SmartBftOptions GetOptions() const;
     BftDecision GetLastDecision() const;
 
+    /// The last proposal that this orderer has sent as the leader.
+    struct OwnProposal
+    {
+        std::string digest;
+        Time sent;
+    };
+
     const OrdererContext& m_context;
     OrdererCluster& m_cluster;
     const OrdererObserver& m_observer;
@@ -97,6 +104,7 @@ class BftChain : public ConsensusChain, private BftApplication
     OrderedBlock m_last;         //!< decided or fetched; the ledger may not have taken it yet
     std::string m_openedDigest;
     std::optional<OrderedBlock> m_opened;
+    OwnProposal m_ownProposal;
     BftVerifier m_verifier;
     BftEquivocator m_equivocator;
     std::map<uint64_t, Ptr<Strand>> m_ingress; //!< by sender: the goroutine that reads its stream

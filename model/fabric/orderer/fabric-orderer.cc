@@ -182,6 +182,10 @@ FabricOrderer::GetTypeId()
                             "This orderer has learnt that a block is agreed upon.",
                             MakeTraceSourceAccessor(&FabricOrderer::m_blockAgreed),
                             "ns3::iotledger::FabricOrderer::BlockAgreedCallback")
+            .AddTraceSource("ProposalDecided",
+                            "With BFT, a block that this orderer proposed has been decided.",
+                            MakeTraceSourceAccessor(&FabricOrderer::m_proposalDecided),
+                            "ns3::iotledger::FabricOrderer::ProposalDecidedCallback")
             .AddTraceSource("BlockWritten",
                             "This orderer has written a block to its disk.",
                             MakeTraceSourceAccessor(&FabricOrderer::m_blockWritten),
@@ -487,6 +491,9 @@ FabricOrderer::StartChannel(const std::string& name)
         m_blockCut(name, number, ToString(batch.reason), transactions, batch.bytes);
     };
     observer.agreed = [this, name](uint64_t number) { m_blockAgreed(name, number); };
+    observer.decided = [this, name](uint64_t number, Time proposed) {
+        m_proposalDecided(name, number, proposed);
+    };
     observer.written = [this, name](const OrderedBlock& block) {
         m_blockWritten(name, block.GetNumber(), block.GetBytes().GetSize());
     };

@@ -8,6 +8,7 @@
 #define ORDERER_OBSERVER_H
 
 #include "ns3/block-cutter.h"
+#include "ns3/nstime.h"
 #include "ns3/ordered-block.h"
 
 #include <cstdint>
@@ -36,6 +37,9 @@ struct OrdererObserver
 
     /// See FabricOrderer::TransactionHandledCallback.
     std::function<void(const SharedBytes& envelope, const char* action)> handled;
+
+    /// See FabricOrderer::ProposalDecidedCallback.
+    std::function<void(uint64_t number, Time proposed)> decided;
 };
 
 } // namespace iotledger
