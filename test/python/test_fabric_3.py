@@ -102,12 +102,15 @@ def test_runs_with_similar_names_are_repeats_only_if_their_settings_agree(tmp_pa
 
 
 def test_tables_of_transactions_and_blocks_give_the_arrivals_and_the_timers_phase(tmp_path, capsys):
-    """The first block is proposed 0.3 s after the first transaction, and the second 1 s after its decision."""
+    """The first block is proposed 0.3 s after the first transaction, and the second 1 s after its decision.
+
+    So the transactions wait 0.3, 0.1 and 0.92 s for their blocks, and each takes about 0.05 s more.
+    """
     (tmp_path / "summary.csv").write_text(
         "run,ordering,orderers,state,BatchTimeout,MaxMessageCount,RequestBatchMaxInterval,load,rate,n,lat_mean_ms\n"
-        "mine,BFT,5,LevelDB,2s,10,1s,poisson,5,3,510\nother,BFT,5,CouchDB,2s,10,1s,poisson,5,3,510\n", encoding="utf-8")
+        "mine,BFT,5,LevelDB,2s,10,1s,poisson,5,3,490\nother,BFT,5,CouchDB,2s,10,1s,poisson,5,3,510\n", encoding="utf-8")
     (tmp_path / "runs").mkdir()
-    (tmp_path / "runs" / "mine.csv").write_text("org,t_submit\n1,0.1\n2,0.3\n1,0.4\n", encoding="utf-8")
+    (tmp_path / "runs" / "mine.csv").write_text("org,t_submit\n1,0.1\n2,0.3\n1,0.5\n", encoding="utf-8")
     (tmp_path / "runs" / "mine.blocks.csv").write_text("tx,t_proposed\n2,0.4\n1,1.42\n", encoding="utf-8")
 
     assert cli.main(["reproduce", "validation", "--runs", str(tmp_path), "--out", str(tmp_path / "out")]) == 0
@@ -137,7 +140,7 @@ def test_a_decision_begins_after_the_leader_has_verified_the_block(tmp_path):
     assert len(rows) == len(bft.blocks) and set(rows["leader"]) == {"orderer1"}
     assert (rows["proposed_s"] - rows["cut_s"] > 320e-6).all()  # the profile's SyncLatency
     assert (rows["proposed_s"] < rows["agreed_s"]).all() and (rows["agreed_s"] <= rows["decided_s"]).all()
-    assert raft.decisions.empty and not (tmp_path / "Raft" / "decisions.csv").exists()
+    assert len(raft.blocks) and not (raft.folder / "decisions.csv").exists()
 
 
 @pytest.mark.parametrize("row, message", [

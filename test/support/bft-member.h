@@ -48,9 +48,9 @@ class BftSchedule::Member : public BftApplication
     std::optional<BftNode> node; //!< none: down
     std::vector<BftDecision> ledger;
     BftRecord log;
-    uint64_t asked{0};  //!< the last view that it has asked for
+    uint64_t asked{0};                 //!< the last view that it has asked for
     std::optional<BftViewData> report; //!< the last that it sent to a next leader
-    uint64_t newest{0}; //!< number of the newest request in its ledger
+    uint64_t newest{0};                //!< number of the newest request in its ledger
 
   private:
     void Send(const std::vector<uint64_t>& to, const fabric::BftMessage& message) override;
