@@ -65,7 +65,7 @@ LossTracker::Explain(const std::string& channel, const std::string& transactionI
     {
         return {CAUSES.at(action), orderer};
     }
-    for (auto end = m_ends.begin() + ends; end != m_ends.end(); ++end)
+    for (auto end = m_ends.begin() + static_cast<std::ptrdiff_t>(ends); end != m_ends.end(); ++end)
     {
         if (end->orderer == orderer && (end->channel.empty() || end->channel == channel))
         {

@@ -50,7 +50,8 @@ ParseStartDate(const std::string& text)
     {
         return std::nullopt;
     }
-    return seconds - (parts[7] == "-" ? -60 : 60) * (60 * number(8) + number(9));
+    const int zone = (parts[7] == "-" ? -60 : 60) * (60 * number(8) + number(9)); // [s]
+    return seconds - zone;
 }
 
 } // namespace

@@ -8,6 +8,7 @@
 
 #include "bft-blocks.h"
 #include "equivocation.h"
+#include "fabric-common.pb.h"
 
 #include "ns3/block-causes.h"
 #include "ns3/cause-observer.h"
