@@ -6,6 +6,8 @@
 
 #include "layered-channel.h"
 
+#include "ns3/nstime.h"
+
 #include <utility>
 
 namespace ns3
