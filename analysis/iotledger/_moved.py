@@ -32,6 +32,7 @@ PATHS = {f"iotledger.{name}": f"iotledger.{package}.{name}" for package, names i
          for name in names.split()}
 PATHS |= {f"iotledger.limit_{old}": f"iotledger._results.{new}"
           for old, new in (("backlog", "backlog"), ("condition", "conditions"), ("outcome", "outcome"))}
+PATHS["iotledger.reproduce.saved_table"] = "iotledger._base.saved_table"
 
 
 class Finder:

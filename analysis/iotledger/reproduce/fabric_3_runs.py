@@ -15,8 +15,8 @@ from typing import Any, Mapping, Sequence
 import numpy as np
 
 from .._base.points import parse_quantity
+from .._base.saved_table import COUNT, NUMBER, NoHeader, Row, SavedTable, TableError
 from .._runs.scenario import Scenario
-from .saved_table import COUNT, NUMBER, NoHeader, Row, SavedTable, TableError
 from .validation_runs import ROUND, RunsError
 
 MEASURED = Path(__file__).with_name("fabric-3-runs")

@@ -14,8 +14,8 @@ from typing import Any, Container, Mapping
 import pandas as pd
 
 from .._base.places import SCENARIOS
+from .._base.saved_table import COUNT, NUMBER, RATE, NoHeader, Row, SavedTable, TableError
 from .._runs.scenario import Scenario
-from .saved_table import COUNT, NUMBER, RATE, NoHeader, Row, SavedTable, TableError
 
 MEASURED = Path(__file__).with_name("fabric-runs")
 SCENARIO = SCENARIOS / "fabric-validation.yaml"

@@ -17,14 +17,16 @@ import csv
 import math
 import re
 from dataclasses import dataclass
+from decimal import Decimal
 from functools import cached_property
 from pathlib import Path
 from typing import Iterator, Mapping, Sequence
 
-from .._base.points import UNITS
-from .._base.text import clipped
+from .points import UNITS
+from .text import clipped
 
 SEPARATORS = ",;\t|"
+MOST_DIGITS = 15  # that a double holds; a spreadsheet may save 0.33 as 0.33000000000000002
 MISSING = ("", "na", "n/a", "#n/a", "nan", "null", "none", "-", "\N{EN DASH}", "\N{EM DASH}")
 # A column's kind is the base unit of its numbers, or one of these.
 COUNT, NUMBER, RATE = "count", "number", "1/s"
@@ -56,20 +58,24 @@ class Row:
 class SavedTable:
     """A file's rows. Names of columns are in small letters, with _ between words."""
 
-    def __init__(self, path: Path, needed: Sequence[str], kinds: Mapping[str, str]):
+    def __init__(self, path: Path, needed: Sequence[str], kinds: Mapping[str, str],
+                 excerpt: Sequence[tuple[int, str]] = ()):
         """@param needed columns by which the header is found @param kinds of the columns that have numbers
+        @param excerpt lines with their numbers, to read instead of the whole file
         @throws OSError, TableError
         """
         self._path, self._kinds = path, kinds
-        lines = re.split(r"\r\n|\r|\n", _decode(path.read_bytes()))
+        lines = [line for _, line in excerpt] or re.split(r"\r\n|\r|\n", _decode(path.read_bytes()))
+        self._numbers = [number for number, _ in excerpt] or range(1, len(lines) + 1)
         place, self._separator, headings = self._find_header(lines, needed)
         self.columns = [name for name, _ in headings]
         self._units = dict(headings)
         for name, unit in headings:
             if name and self.columns.count(name) > 1:
-                raise TableError(f"{path}: row {place + 1}: expected each column once, got {name} again")
+                raise TableError(f"{path}: row {self._numbers[place]}: expected each column once, got {name} again")
             if name in kinds and _factor(unit, kinds[name]) is None:
-                raise self.error(Row(place + 1, {name: unit}), name, f"the unit of {EXPECTED[kinds[name]]}")
+                raise self.error(Row(self._numbers[place], {name: unit}), name,
+                                 f"the unit of {EXPECTED[kinds[name]]}")
         self.rows = list(self._read_rows(lines, place))
 
     def error(self, row: Row, column: str, expected: str, hint: str = "") -> TableError:
@@ -79,9 +85,26 @@ class SavedTable:
 
     def number(self, row: Row, column: str) -> float:
         """A cell's value in the base unit of its column; NaN if it has none. @throws TableError"""
+        digits, factor = self._read(row, column)
+        value, kind = float(digits) * factor, self._kinds[column]
+        if digits != "nan" and (not math.isfinite(value) or (kind == COUNT and not value.is_integer())):
+            raise self.error(row, column, EXPECTED[kind])
+        return value
+
+    def step(self, row: Row, column: str) -> float:
+        """What the last digit of a cell counts, in the base unit: 0.01 for 2.50. NaN if the cell has no value."""
+        if math.isnan(self.number(row, column)):
+            return math.nan
+        digits, factor = self._read(row, column)
+        if len(digits) > MOST_DIGITS:
+            digits = f"{float(digits):.{MOST_DIGITS}g}"
+        return float(f"1e{Decimal(digits).as_tuple().exponent}") * factor
+
+    def _read(self, row: Row, column: str) -> tuple[str, float]:
+        """A cell's number in Python's notation, and the factor of its unit."""
         text, kind = row.cells.get(column, ""), self._kinds[column]
         if text.lower() in MISSING:
-            return math.nan
+            return "nan", 1.0
         match = _split(text)
         factor = _factor(match[3] or self._units[column], kind) if match else None
         readings = _readings(match[1]) if match else {}
@@ -95,10 +118,7 @@ class SavedTable:
                 raise self.error(row, column, "a number without a separator of thousands",
                                  f"it may mean {' or '.join(f'{float(own):g}' for own in readings.values())}")
             readings = {mark: readings[mark] for mark in marks}
-        value = float(next(iter(readings.values())) + (match[2] or "")) * factor
-        if not math.isfinite(value) or (kind == COUNT and not value.is_integer()):
-            raise self.error(row, column, EXPECTED[kind])
-        return value
+        return next(iter(readings.values())) + (match[2] or ""), factor
 
     @cached_property
     def _decimal_marks(self) -> set[str]:
@@ -129,7 +149,7 @@ class SavedTable:
         width = max(place for place, name in enumerate(self.columns, 1) if name)
         try:
             for cells in reader:
-                cells, line = [cell.strip() for cell in cells], header + 1 + reader.line_num
+                cells, line = [cell.strip() for cell in cells], self._numbers[header + reader.line_num]
                 if not any(cells) or [_heading(cell)[0] for cell in cells[:width]] == self.columns[:width]:
                     continue  # tables that were joined repeat their header
                 if any(cells[len(self.columns):]):
@@ -138,8 +158,8 @@ class SavedTable:
                                      f"got {len(cells)}{hint}")
                 yield Row(line, {name: cell for name, cell in zip(self.columns, cells) if name and cell})
         except csv.Error as error:
-            raise TableError(f"{self._path}: row {header + 1 + reader.line_num}: expected a row of a table, "
-                             f"got {error}") from None
+            raise TableError(f"{self._path}: row {self._numbers[header + reader.line_num]}: expected a row of a "
+                             f"table, got {error}") from None
 
 
 def _decode(data: bytes) -> str:

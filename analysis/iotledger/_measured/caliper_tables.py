@@ -1,0 +1,204 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Finds Caliper's tables of performance in a page, a log or a saved sheet, and tells the summary from its repetitions.
+
+Caliper writes each round twice: in a table of its own, and in the summary. The summary comes first in report.html, and
+last in the console. Tables of resources stand between them.
+
+Source: Hyperledger Caliper 0.1 to 0.6, packages/caliper-core/lib/manager/report: report.js and template/report.html.
+"""
+
+from __future__ import annotations
+
+import csv
+import re
+from collections import Counter
+from dataclasses import dataclass, field
+from html.parser import HTMLParser
+from typing import Iterable, Sequence
+
+from . import log_lines
+from .text_file import TextFile
+
+MOST_PAGE = 64 * 2**20  # characters of a page; a round with the charts of 20 containers takes about 30,000
+MOST_ROWS = 100_000  # of all tables
+LONGEST = 2**13  # characters of a row
+FEWEST_COLUMNS = 3  # that make a header Caliper's
+_LATENCY = r"\.? ?(?:latency|delay)"
+SPELLINGS = {"name": "name|label|round name", "succ": "succ(?:ess(?:es|ful)?|eeded)?", "fail": "fail(?:ed|ures|s)?",
+             "send_rate": "send ?rate", "max_latency": f"max(?:imum)?{_LATENCY}",
+             "min_latency": f"min(?:imum)?{_LATENCY}", "avg_latency": f"(?:avg|average|mean){_LATENCY}",
+             "throughput": "throughput"}
+HEADING = re.compile(rf"(?:{'|'.join(f'(?P<{name}>{words})' for name, words in SPELLINGS.items())})"
+                     r"(?P<unit> ?[(\[][^()\[\]]*[)\]])?(?!\w)", re.IGNORECASE)
+HINT = re.compile("succ|throughput|latency")  # in a header, in small letters
+SUMMARY = re.compile("summary of performance metrics|all test results")
+ROUND = re.compile("performance metrics for|# ?test result")
+PAGE = re.compile(r"\s*(?:<\?xml[^>]*>\s*|<!--[^>]*>\s*)*<(?:!doctype html|html|head|body|meta|table|script|div)\b",
+                  re.IGNORECASE)
+BARS = str.maketrans("│┃║", "|||")
+RULE = re.compile(r"[-─━═=:]{3,} ?[|+┼╇╪╋]")  # a line of a frame
+VALUE = re.compile(r"[-+]?[.,]?\d[\d.,'\u2019\s]*(?:[eE][-+]?\d+)?\s*[a-zA-Zµ/]{0,7}|-|N/A|NaN|Infinity")
+
+Line = tuple[int, str]  # its number in the file, and its text
+
+
+@dataclass
+class Table:
+    """A table of performance. The headings that are Caliper's have their names in SPELLINGS, and then their unit."""
+
+    line: int
+    headings: list[str]
+    separator: str
+    skipped: int  # cells at the start of each line that are a prefix or a frame
+    is_framed: bool  # whether its lines end with a bar
+    is_summary: bool = False  # by its title
+    rows: list[tuple[int, tuple[str, ...]]] = field(default_factory=list)
+
+
+def is_page(head: str) -> bool:
+    """Whether a file is HTML."""
+    return bool(PAGE.match(head))
+
+
+def has_header(head: str) -> bool:
+    """Whether some text has the header of a table of performance."""
+    return any(_header(0, log_lines.without_colours(line)) for line in head.split("\n")
+               if len(line) < LONGEST and HINT.search(line.lower()))
+
+
+def find(file: TextFile) -> list[Table]:
+    """The tables that together have each round once; none if the file has none. @throws MeasurementError"""
+    tables = _tables(file, _page_lines(file) if is_page(file.head) else log_lines.unwrapped(file.lines()))
+    if summaries := [table for table in tables if table.is_summary]:
+        if len(different := {tuple(cells for _, cells in table.rows) for table in summaries}) > 1:
+            file.notes.append(f"The file has the results of {len(different)} benchmarks. Only the last is used.")
+        return summaries[-1:]
+    for summary, others in ((tables[:1], tables[1:]), (tables[-1:], tables[:-1])):
+        if others and _count(summary) == _count(others):
+            return summary
+    return tables
+
+
+def _count(tables: Sequence[Table]) -> Counter[tuple[str, ...]]:
+    return Counter(cells for table in tables for _, cells in table.rows)
+
+
+def _tables(file: TextFile, lines: Iterable[Line]) -> list[Table]:
+    """Those that have rows. A table ends at the title or the header of another."""
+    tables = []
+    table, is_summary, rows = None, False, 0
+    for number, line in lines:
+        line = log_lines.without_colours(line[:LONGEST]).translate(BARS)
+        small = line.lower()
+        if (title := SUMMARY.search(small)) or ROUND.search(small):
+            table, is_summary = None, bool(title)
+        elif HINT.search(small) and (found := _header(number, line)):
+            table, found.is_summary, is_summary = found, is_summary, False
+        elif table and table.separator in line and not RULE.search(line):
+            cells = _cells(line, table)
+            filled, values = sum(map(bool, cells)), sum(bool(VALUE.fullmatch(cell)) for cell in cells)
+            if not values:
+                table = None if filled >= FEWEST_COLUMNS else table
+            elif table.is_framed and len(cells) < len(table.headings) and not line.rstrip().endswith("|"):
+                file.notes.append(f"Ignored an incomplete row: line {number}.")
+            elif filled > 1 and (values > 1 or not cells[0].startswith("#")):
+                tables += [table] * (not table.rows)
+                table.rows.append((number, tuple(cells)))
+                if (rows := rows + 1) > MOST_ROWS:
+                    raise file.error(f"the table is too large: expected at most {MOST_ROWS:,} rows")
+    return tables
+
+
+def _header(number: int, line: str) -> Table | None:
+    """The table that a line begins, if it is a header."""
+    for separator in "|\t;, ":
+        cells = ([match[0] for match in HEADING.finditer(line)] if separator == " " else _split(line, separator))
+        matches = [HEADING.fullmatch(" ".join(cell.strip("*").replace("_", " ").split())) for cell in cells]
+        if sum(map(bool, matches)) < FEWEST_COLUMNS or separator == " " and HEADING.sub("", line).strip():
+            continue
+        headings = [next(name for name in SPELLINGS if match[name]) + (match["unit"] or "") if match else cell
+                    for cell, match in zip(cells, matches)]
+        skipped = next(place for place, match in enumerate(matches) if match) if separator == "|" else 0
+        is_framed = separator == "|" and not cells[-1]
+        return Table(number, headings[skipped:len(headings) - is_framed], separator, skipped, is_framed)
+    return None
+
+
+def _cells(line: str, table: Table) -> list[str]:
+    """The cells of a line. Where nothing quotes a name, the name gets the cells that are too many."""
+    if table.separator == " ":
+        cells = re.sub(r"(?<=\d) (?=(?:tps|TPS|m?s)\b)", "", line).strip().rsplit(None, len(table.headings) - 1)
+        return cells if len(cells) == len(table.headings) and all(map(VALUE.fullmatch, cells[1:])) else []
+    cells = _split(line, table.separator)[table.skipped:]
+    if table.separator != "|":
+        return cells
+    cells = cells[:-1] if table.is_framed else cells
+    more = max(len(cells) - len(table.headings), 0) if table.headings[0] == "name" else 0
+    return [cell.removeprefix("**").removesuffix("**") for cell in ("|".join(cells[:more + 1]), *cells[more + 1:])]
+
+
+def _split(line: str, separator: str) -> list[str]:
+    if separator == "|":
+        return [cell.strip().replace("\\|", "|") for cell in re.split(r"(?<!\\)\|", line)]
+    try:
+        return [cell.strip() for cell in next(csv.reader([line], delimiter=separator, skipinitialspace=True), [])]
+    except csv.Error:
+        return []
+
+
+def _page_lines(file: TextFile) -> list[Line]:
+    page, size = _Page(), 0
+    for chunk in file.chunks():
+        if (size := size + len(chunk)) > MOST_PAGE:
+            raise file.error(f"the page is too large: expected at most {MOST_PAGE // 2**20} MB")
+        try:
+            page.feed(chunk)
+        except AssertionError:  # how html.parser refuses a declaration such as <![x
+            raise file.error(f"line {page.getpos()[0]}: expected HTML, got a damaged declaration") from None
+    return page.lines
+
+
+class _Page(HTMLParser):
+    """Turns the headings and the rows of a page into lines. Tabs separate the cells of a row."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.lines: list[Line] = []
+        self._cells: list[str] = []
+        self._line = 0
+        self._is_open = False
+
+    def handle_starttag(self, tag: str, attrs: object) -> None:
+        """Begins a cell. A heading is a row of one cell."""
+        if tag in ("tr", "h2", "h3"):
+            self._end_row()
+        if tag in ("td", "th", "h2", "h3"):
+            self._line = self._line if self._cells else self.getpos()[0]
+            self._cells.append("")
+            self._is_open = True
+        elif tag == "br":
+            self.handle_data(" ")
+
+    def handle_endtag(self, tag: str) -> None:
+        """Ends a cell or a row."""
+        if tag in ("tr", "table", "h2", "h3"):
+            self._end_row()
+        elif tag in ("td", "th"):
+            self._is_open = False
+
+    def handle_data(self, data: str) -> None:
+        """Adds text to the open cell."""
+        if self._is_open and len(self._cells[-1]) < LONGEST:
+            self._cells[-1] += data
+
+    def _end_row(self) -> None:
+        if self._cells:
+            self.lines.append((self._line, quoted([" ".join(cell.split()) for cell in self._cells], "\t")))
+        self._cells, self._is_open = [], False
+
+
+def quoted(cells: Iterable[str], separator: str) -> str:
+    """A line of CSV in which each cell has quotes."""
+    return separator.join('"' + cell.replace('"', '""') + '"' for cell in cells)

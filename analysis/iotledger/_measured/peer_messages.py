@@ -1,0 +1,147 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Finds the messages in which a Fabric peer reports a duration, in any of its log formats.
+
+    [mychannel] Validated block [7] in 2ms
+    [mychannel] Committed block [7] with 4 transaction(s) in 3ms (state_validation=0ms …)
+    finished chaincode: basic duration: 1ms channel=mychannel txID=df17d1ff           since 2.0
+    [mychannel][df17d1ff] Exit chaincode: name:"basic"  (1ms)                         1.4
+    unary call completed grpc.method=Endorse … grpc.code=OK grpc.call_duration=6.086182ms
+
+Fields are key=value, except in the format json and in 1.4.0, which write JSON. In the formats json and logfmt, the time
+is the field ts, and a duration is a number of seconds.
+
+Source: Hyperledger Fabric v1.4.0 to v3.1.4: core/committer/txvalidator, core/ledger/kvledger/kv_ledger.go,
+core/endorser/endorser.go, common/grpclogging/server.go and common/flogging.
+"""
+
+from __future__ import annotations
+
+import math
+import re
+from array import array
+from collections import defaultdict
+from itertools import count
+from typing import Iterable
+
+import numpy as np
+import pandas as pd
+
+from . import log_lines
+
+VALIDATED, COMMITTED, CHAINCODE, CALL, START = range(5)  # kinds of message
+METHODS = ("Endorse", "Submit", "Evaluate", "CommitStatus", "ProcessProposal")
+# `subject` is a channel or a method, and `name` a chaincode or a code. `digest` tells a line from all but its copies.
+COLUMNS = ("line", "peer", "time_s", "digest", "kind", "subject", "name", "number", "transactions", "duration_s")
+LONGEST = 2**12  # characters that are searched for a block or a chaincode, whose lines have about 300
+DIGEST = 2**52 - 1  # the bits of a hash that a double holds
+
+
+def _field(key: str, value: str) -> re.Pattern[str]:
+    return re.compile(rf'{re.escape(key)}(?:=|" ?: ?)"?{value}')
+
+
+BLOCK = re.compile(r"\[([^\[\]\s]+)\] (?:Validated block \[(\d{1,15})\]|"
+                   r"Committed block \[(\d{1,15})\] with (\d{1,9}) transaction\(s\)) in (\d{1,12})ms")
+# At the level DEBUG, gossip/state reports each block again, without a duration.
+NO_DURATION = re.compile(r'Committed block \[\d+\] with \d+ transaction\(s\)(?:"|\s*$)')
+FINISHED = re.compile(r"finished chaincode: (\S+) duration: (\d{1,12})ms")
+EXIT = re.compile(r'\[([^\[\]\s]*)\]\[\w*\] Exit chaincode: [^\[]*?name: ?\\?"([^"\\]+)[^\[]*?\((\d{1,12})ms\)')
+CHANNEL, METHOD, CODE = _field("channel", r"([\w.-]*)"), _field("grpc.method", r"(\w+)"), _field("grpc.code", r"(\w+)")
+# Go writes 1h2m3.5s, 6.08ms, 850µs or 90ns. The letter µ rarely survives a change of encoding.
+DURATION = _field("grpc.call_duration", r"(?:(\d{1,6})h)?(?:(\d{1,2})m)?(\d{1,12}(?:\.\d+)?(?:[eE][-+]?\d\d?)?)"
+                  r'(?:(m|n|u|[^\0-\x7f]+|\\u00[bB]5|M-BM-5|\?+)?(s))?(?=[\s",}]|$)')
+SCALES = {None: 1.0, "m": 1e-3, "n": 1e-9}  # of a second; any other prefix is µ
+STRUCTURED = re.compile(r'(?:"ts" ?: ?|ts=(?<!\wts=))(\d{1,12}(?:\.\d+)?(?:[eE]\+?\d\d?)?)(?=[\s,}])')
+
+
+class Messages:
+    """Collects the messages of a log, in 80 bytes each."""
+
+    def __init__(self) -> None:
+        self.damaged = 0  # lines that begin such a message, but do not complete it
+        self.first_damaged = 0  # the number of the first
+        self.zones: set[str] = set()
+        self.is_rounded = False  # whether chaincode durations are rounded to the nearest millisecond, as in 1.4
+        self._cells = array("d")
+        self._texts: dict[str, int] = defaultdict(count().__next__)
+        self._sources: dict[tuple[str, str], int] = defaultdict(count().__next__)
+
+    def read(self, lines: Iterable[str]) -> pd.DataFrame:
+        """A row of COLUMNS for each message in some lines, in their order."""
+        for number, line in log_lines.unwrapped(lines):
+            if "unary call completed" in line:
+                is_read = self._call(number, log_lines.without_colours(line))
+            elif "finished chaincode: " in line or "Exit chaincode: " in line:
+                is_read = self._chaincode(number, log_lines.without_colours(line[:LONGEST]))
+            elif "Validated block [" in line or "Committed block [" in line:
+                is_read = self._block(number, log_lines.without_colours(line[:LONGEST]))
+            elif "Starting peer with ID=" in line:
+                line = log_lines.without_colours(line)
+                is_read = self._add(number, line, line.find("Starting peer"), START, "", "", math.nan)
+            else:
+                continue
+            if not is_read:
+                self.damaged += 1
+                self.first_damaged = self.first_damaged or number
+        return self._table()
+
+    def _block(self, number: int, line: str) -> bool:
+        if not (match := BLOCK.search(line)):
+            return bool(NO_DURATION.search(line))
+        channel, validated, committed, transactions, duration = match.groups()
+        return self._add(number, line, match.start(), VALIDATED if validated else COMMITTED, channel, "",
+                         int(duration) / 1000, int(validated or committed), float(transactions or "nan"))
+
+    def _chaincode(self, number: int, line: str) -> bool:
+        if match := FINISHED.search(line):
+            if not line.endswith("\n") and "txID" not in line:  # the file may end within the name of the channel
+                return False
+            channel = CHANNEL.search(line, match.end()) or CHANNEL.search(line)
+            return self._add(number, line, match.start(), CHAINCODE, channel[1] if channel else "", match[1],
+                             int(match[2]) / 1000)
+        if match := EXIT.search(line):
+            self.is_rounded = True
+            return self._add(number, line, match.start(), CHAINCODE, match[1], match[2], int(match[3]) / 1000)
+        return False
+
+    def _call(self, number: int, line: str) -> bool:
+        start = line.rfind("unary call completed")  # the last: a line that was cut off may precede it
+        begin = start if line.find("grpc.method", start) >= 0 else 0  # a collector may have sorted the fields
+        method, code, duration = METHOD.search(line, begin), CODE.search(line, begin), DURATION.search(line, begin)
+        if method and code and method[1] not in METHODS:
+            return True
+        if not method or not code or not duration:
+            return False
+        hours, minutes, digits, prefix, unit = duration.groups()
+        if not unit and (duration.end() == len(line) or not STRUCTURED.search(line)):  # it is cut off
+            return False
+        seconds = float(digits) * SCALES.get(prefix, 1e-6)
+        if minutes:
+            seconds += int(hours or 0) * 3600 + int(minutes) * 60
+        return self._add(number, line, start, CALL, method[1], code[1], seconds)
+
+    def _add(self, number: int, line: str, start: int, kind: int, subject: str, name: str, duration: float,
+             block: float = math.nan, transactions: float = math.nan) -> bool:
+        """Adds a row. @param start of the message in the line"""
+        if ('"ts"' in line or "ts=" in line) and (field := STRUCTURED.search(line)):
+            time, start = float(field[1]), line.find("{") if field[0][0] == '"' else field.start()
+        elif stamps := list(log_lines.STAMP.finditer(line, 0, start)):
+            time, start = log_lines.seconds_of(stamps[-1]), stamps[-1].start()  # earlier ones are not the peer's own
+            self.zones.add(stamps[-1][3] or "")
+        else:
+            time = math.nan
+        self._cells.extend((number, self._sources[log_lines.source_of(line[:start])], time,
+                            hash(line[start:].rstrip()) & DIGEST, kind, self._texts[subject], self._texts[name], block,
+                            transactions, duration))
+        return True
+
+    def _table(self) -> pd.DataFrame:
+        cells = np.frombuffer(self._cells).reshape(-1, len(COLUMNS))
+        columns = {name: cells[:, place] for place, name in enumerate(COLUMNS)}
+        hosts = pd.Series([name for _, name in self._sources], dtype=object).value_counts()
+        peers = [f"{host}/{name}" if host and hosts[name] > 1 else name for host, name in self._sources]
+        for name, texts in (("peer", peers), ("subject", list(self._texts)), ("name", list(self._texts))):
+            columns[name] = np.array(texts, dtype=object)[columns[name].astype(np.int32)]
+        return pd.DataFrame(columns, copy=False)
