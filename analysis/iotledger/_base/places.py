@@ -18,6 +18,7 @@ except ImportError:
 
 DRIVER = DATA / "iot-ledger"  # is there only in the folder of the sources
 PROFILES = DATA / "profiles"
+OWN_PROFILES = "IOT_LEDGER_PROFILES"  # in the environment: a folder whose profiles are found by name
 SCENARIOS = DATA / "scenarios"
 SCHEMA = DATA / "schema" / "scenario.schema.json"
 

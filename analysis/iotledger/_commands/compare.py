@@ -52,5 +52,6 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     fields.update(question=answer.question, verdict=answer.verdict, answer=answer.said,
                   a=str(options.a), b=str(options.b), notes=list(found.notes), results=str(out),
                   differences={key: {"a": a, "b": b} for key, (a, b) in found.differences.items()},
-                  rows=found.select(options.quantity, options.statistic).to_dict("records"))
+                  rows=found.select(options.quantity, options.statistic).to_dict("records"),
+                  trust={side: own.to_dict() for side, own in zip("ab", found.trust)})
     return DONE

@@ -64,6 +64,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     began = time.monotonic()
     core = load_scenario(options)
     from .._find import limits
+    from .._results import terminal
     from .._runs.scenario import Scenario
 
     out = options.out or Path("results") / file_name(f"{core.name}-limit")
@@ -84,11 +85,12 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
         raise unwritable(error, out) if error.errno else BadInput(f"{error}; choose another with --out") from None
     except (Exception, SystemExit) as error:
         return refuse(error)
-    print(f"{limit}\ntrials:  {out / limits.TABLE}")
+    print(limit, *terminal.trust_lines(limit.trust, indent=len("trust: ")), sep="\n")
+    print(f"trials:  {out / limits.TABLE}")
     print(f"report:  {out / 'report.html'}")
     print(f"took:    {progress.human_time(time.monotonic() - began)}")
     fields.update(scenario=core.name, key=limit.key, unit=search.key.unit or "1", condition=options.condition,
                   answer=limit.text.splitlines(), value=limit.value, beyond=limit.beyond, confirmed=limit.confirmed,
                   kind=limit.kind or None, cause=limit.cause or None, raised=limit.raised,
-                  trials=limit.tries.to_dict("records"), results=str(out))
+                  trials=limit.tries.to_dict("records"), results=str(out), trust=limit.trust.to_dict())
     return FAILED if limit.value is None else DONE

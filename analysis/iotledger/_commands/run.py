@@ -128,6 +128,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     if options.json:
         fields.update(printer.answer.to_dict(), scenario=scenario.name, results=str(out),
                       report=str(out / "report.html"))
+        fields["trust"] = fields.pop("trust")  # a new field goes last
     return max(_tell_broken(tables), FAILED if printer.has_failed else DONE)
 
 

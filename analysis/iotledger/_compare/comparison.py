@@ -8,6 +8,7 @@ from __future__ import annotations
 import math
 import os
 import textwrap
+from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Iterable, Sequence
 
@@ -15,8 +16,11 @@ import pandas as pd
 
 from .._base.points import file_name, short_labels
 from .._base.text import WIDTH
+from .._results import terminal
 from .._results.merge import write_text
 from .._results.result import Result
+from .._trust import trust as trusts
+from .._trust.trust import Trust
 from . import comparison_answer, comparison_text, pairing, ratios
 from .ratios import Mean, Ratio
 
@@ -93,6 +97,11 @@ class Comparison:
         """The name of the comparison, built from the names of the two folders, such as `tcp-vs-tls`."""
         return file_name("-vs-".join(own.folder.resolve().name for own in (self.a, self.b)))
 
+    @cached_property
+    def trust(self) -> tuple[Trust, Trust]:
+        """How far to trust each of the two results, as in `Result.answer.trust`."""
+        return trusts.of(self.a._tables()), trusts.of(self.b._tables())
+
     def select(self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()) -> pd.DataFrame:
         """Returns the selected rows of `table`.
 
@@ -137,6 +146,11 @@ class Comparison:
         print(f"\nA: {self.a.folder}\nB: {self.b.folder}")
         comparison_text.print_differences(self.differences, self.notes)
         comparison_text.print_rows(self._labelled(rows), self._keys)
+        first, second = self.trust
+        labels = ["trust:"] if first.text == second.text else ["trust A:", "trust B:"]
+        for label, own in zip(labels, self.trust):
+            for line in terminal.trust_lines(own, label, len("trust A: ")):
+                print(line)
 
     def plot(self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()) -> Figure:
         """Plots the ratios that `select` returns, with their confidence intervals. Returns a matplotlib Figure."""
@@ -162,7 +176,8 @@ class Comparison:
 
         rows = self._labelled(self.select(quantity, statistic))
         Path(out).mkdir(parents=True, exist_ok=True)
-        return comparison_report.write(Path(out), self.a, self.b, rows, self._keys, self.differences, self.notes)
+        return comparison_report.write(Path(out), self.a, self.b, rows, self._keys, self.differences, self.notes,
+                                       self.trust)
 
     def _labelled(self, rows: pd.DataFrame) -> pd.DataFrame:
         """With short labels for swept lists and maps."""

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import math
 import os
+from dataclasses import replace
 from pathlib import Path
 from typing import Any, Mapping, Sequence
 from urllib.parse import quote
@@ -19,6 +20,7 @@ from .._figures.report_figures import AXIS, Figure, layout, literal, title
 from .._figures.report_page import MAX_ROWS, Fact, Opening, Section, Table, Verdict
 from .._results.result import Result
 from .._subjects import network
+from .._trust.trust import Trust
 from . import comparison_answer, comparison_text
 from .comparison_answer import Row, place_of
 from .comparison_text import name_of, tell_ratio
@@ -30,7 +32,7 @@ MOST_DIFFERENCES = 3  # on the first screen
 
 
 def write(out: Path, a: Result, b: Result, rows: pd.DataFrame, keys: Sequence[str],
-          differences: Mapping[str, tuple[str, str]], notes: Sequence[str]) -> Path:
+          differences: Mapping[str, tuple[str, str]], notes: Sequence[str], trusts: Sequence[Trust]) -> Path:
     """Writes the page. @param rows of a comparison's table, with short labels @param keys that are swept"""
     records: list[Any] = rows.to_dict("records")
     ranked = comparison_answer.ranked(records)
@@ -46,9 +48,13 @@ def write(out: Path, a: Result, b: Result, rows: pd.DataFrame, keys: Sequence[st
     pictures = [network.describe(own._tables(), own.manifest["scenario"], f"{letter}: {names[letter]}")
                 for letter, own in sides.items()]
     answer = comparison_answer.of(names["A"], names["B"], records, keys)
+    boxes = {letter: own.table for letter, own in zip(sides, trusts) if own.table}
+    if "A" in boxes and boxes["A"] == boxes.get("B"):
+        boxes = {"A and B": boxes["A"]}
     opening = Opening(answer.question, answer.sentences, Verdict(answer.verdict),
                       [_ratios(ranked, records, keys)] if ranked else [],
-                      [own for own in pictures if own], facts)
+                      [own for own in pictures if own], facts,
+                      [replace(box, heading=f"How far to trust {letter}") for letter, box in boxes.items()])
     head, cells = comparison_text.table_of(rows.head(MAX_ROWS), keys)
     sections = [Section("Figures", "Values are means unless a row names another statistic. The interval is the 95 % "
                         "confidence interval of the ratio B / A. A difference is significant if the interval excludes "

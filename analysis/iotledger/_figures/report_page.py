@@ -92,6 +92,7 @@ class Opening:
     panels: Sequence[Section]  # of one plot each
     networks: Sequence[Network]
     facts: Sequence[Fact]
+    trust: Sequence[Table] = ()  # each in a box below it
 
 
 def write(out: Path, file: str = "report.html", **page: Any) -> Path:

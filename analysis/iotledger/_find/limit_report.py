@@ -18,6 +18,7 @@ from .._figures.report_figures import AXIS, Figure, layout, literal, title
 from .._figures.report_page import Fact, Opening, Section, Table, Verdict, sentence
 from .._results.conditions import Clause
 from .._subjects import network
+from .._trust import trust
 from .limit_key import Key
 from .limit_trial import Trial
 
@@ -59,12 +60,13 @@ def write(out: Path, key: Key, clauses: Sequence[Clause], finding: Finding,
         facts.append(Fact("Details", f"Report of the run with {key.name} {key.write(best.value)}",
                           quote((best.plan.out.relative_to(out) / "report.html").as_posix())))
     picture = network.describe(shown.outcome.tables, scenario, f"Network of the trial with {key.write(shown.value)}")
+    box = trust.of(shown.outcome.tables).table
     opening = Opening(
         f"What is the {'minimum' if finding.is_least else 'maximum'} {key.name} that meets {finding.condition}?",
         [_tell(key, finding), *[f"The cause is {finding.cause}."] * bool(finding.cause)],
         Verdict("confirmed" if finding.is_confirmed else "not confirmed" if best else "never met",
                 finding.is_confirmed),
-        plots[:2], [picture] if picture else [], facts)
+        plots[:2], [picture] if picture else [], facts, [box] if box else [])
     sections = [Section("Trials", "Each row shows one value that the search tried, and the run that decided whether "
                         "the value passes. Even if it meets the condition, a value fails if a queue is still growing "
                         "at the end of the run. limit.csv has the same figures.",

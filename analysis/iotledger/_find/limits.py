@@ -24,6 +24,8 @@ from .._results.result import Result
 from .._runs import sweeps
 from .._runs.scenario import Scenario, ScenarioLike
 from .._subjects import load
+from .._trust import trust as trusts
+from .._trust.trust import Trust
 from . import limit_battery, limit_cause, limit_length, limit_probe, limit_rate, limit_report, limit_search
 from .limit_key import Key, tree_of
 from .limit_scenario import CRYPTO, DURATION, Variant, Variants
@@ -60,11 +62,13 @@ class Limit:
     result: Result | None = field(repr=False)
     """The results of the run with `value`, including its report."""
     text: str = field(repr=False)
-    """The output of the command `find`."""
+    """The output of the command `find`, without the entry for `trust`."""
     confirmed: bool = False
     """Whether the unmodified scenario met the condition with `value`. If not, `text` says what was run."""
     groups: Mapping[str, float] = field(default_factory=dict)
     """If the key stands for several groups or entries: the value of each at the limit, by its own key."""
+    trust: Trust = field(default=Trust(), repr=False)
+    """How far to trust the run with `value`, or the first that failed if no value met the condition."""
 
     def __str__(self) -> str:
         return self.text
@@ -276,7 +280,8 @@ class Search:
         lines = [limit, *filter(None, [check]), *([f"bottleneck: {cause.text}"] if over else []), *outlook]
         return Limit(self.key.name, best.value if best else None, over.value if over else None, cause.kind, cause.text,
                      raised, columns.read(runner.out / TABLE), Result(best.plan.out) if best else None,
-                     "\n".join(lines), is_confirmed, self.key.by_group(best.value) if best else {})
+                     "\n".join(lines), is_confirmed, self.key.by_group(best.value) if best else {},
+                     trusts.of((best or over or list(self._verdicts.values())[-1].trial).outcome.tables))
 
     def _explain(self, over: Trial, under: Trial | None, runner: Runner) -> limit_cause.Cause:
         quick = self._quick.get(over.value, over)

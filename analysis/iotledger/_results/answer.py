@@ -19,6 +19,8 @@ from .._figures.report_page import Table
 from .._subjects import battery, failures, load, offline, restrictions, transactions, wifi
 from .._subjects.steady import SETTLING
 from .._subjects.tables import Tables
+from .._trust import trust as trusts
+from .._trust.trust import Trust
 from . import answer_sentences, answer_table, conditions, gate, terminal
 from .answer_figures import Figure, Reader
 from .answer_sentences import Places
@@ -76,6 +78,8 @@ class Answer:
     """How many runs had finished, if not all had."""
     failure_counts: Sequence[int] = field(default=(), repr=False)
     """How often each kind of failure occurred, also those that `failures` leaves out. Empty for a sweep."""
+    trust: Trust = field(default=Trust(), repr=False)
+    """What the costs in use were measured on, their error there, and where the scenario leaves that range."""
 
     @property
     def failed(self) -> list[int]:
@@ -114,7 +118,8 @@ class Answer:
                             "unit": own.clause.unit, "value": own.value if math.isfinite(own.value) else None,
                             "run": own.run, "flow": own.flow or None, "passed": own.passed}
                            for own in self.checks.get(point, ())],
-            } for point, values in self.points.items()]}
+            } for point, values in self.points.items()],
+            "trust": self.trust.to_dict()}
 
     def __str__(self) -> str:
         return "\n".join(terminal.lines(self))
@@ -170,7 +175,7 @@ def _make(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) ->
         [*warnings, *filter(None, [tables.tell_shares()])], checks,
         answer_table.of_checks(checks, tables) if checks else None,
         {point.number: dict(point.values) for point in tables.points}, max(map(len, runs.numbers.values())),
-        tables.unfinished, [own[0] for own in reader.failures if len(tables.points) == 1])
+        tables.unfinished, [own[0] for own in reader.failures if len(tables.points) == 1], trusts.of(tables))
 
 
 def _worst_flows(checks: Mapping[int, Sequence[gate.Check]]) -> list[str]:

@@ -83,7 +83,7 @@ def _opening(answer: answers.Answer, tables: Tables, numbers: pd.DataFrame, scen
                     "The section Failures lists further kinds of failure.")] * (len(answer.failures) > MOST_FAILURES),
              *(Fact("Note", warning) for warning in answer.warnings)]
     return Opening(answer.question, answer.sentences, verdict, answer_panels.draw(answer, tables, numbers),
-                   [picture] if picture else [], facts)
+                   [picture] if picture else [], facts, [answer.trust.table] if answer.trust.table else [])
 
 
 def _show_answer(answer: answers.Answer) -> Iterator[Section]:

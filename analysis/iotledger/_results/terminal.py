@@ -14,6 +14,7 @@ from .._figures.report_page import Table
 from .answer_table import notes_on
 
 if TYPE_CHECKING:
+    from .._trust.trust import Trust
     from .answer import Answer
 
 LINES = 22  # without the three of results, report and time
@@ -31,7 +32,7 @@ INDENT = 12  # of the text behind a label
 
 
 def lines(answer: Answer) -> list[str]:
-    """Question, answer, table, bottleneck, failures and warnings; then the requirement, if there is one."""
+    """Question, answer, table, bottleneck, failures, trust and warnings; then the requirement, if there is one."""
     top = [*_wrap(answer.question), *_wrap(" ".join(answer.sentences))]
     table = _table(answer, answer.table)
     for most in (MOST_FAILURES, 2, 1):
@@ -49,6 +50,11 @@ def lines(answer: Answer) -> list[str]:
     return [*top, *gap, *table, *gap, *bottom, *_requirement(answer)]
 
 
+def trust_lines(trust: Trust, label: str = "trust:", indent: int = INDENT, is_brief: bool = False) -> list[str]:
+    """The entry that says how far to trust a result, if anything is known. @param is_brief whether room is short"""
+    return _wrap(trust.brief if is_brief else trust.text, label, indent)
+
+
 def _bottom(answer: Answer, most: int, is_clipped: bool = False) -> list[str]:
     """@param most kinds of failures @param is_clipped whether each has only one line"""
     said = _wrap(answer.bottleneck, "bottleneck:") if answer.bottleneck else []
@@ -58,6 +64,7 @@ def _bottom(answer: Answer, most: int, is_clipped: bool = False) -> list[str]:
         room = WIDTH - INDENT - len(more)
         line = line if len(line) <= room else line.partition(AFFECTED)[0]
         said += _wrap(shortened(line, room if is_clipped else MOST_LETTERS) + more, "failed:" if place == 1 else " ")
+    said += trust_lines(answer.trust, is_brief=is_clipped)
     return [*said, *(line for warning in answer.warnings for line in _wrap(warning, "note:"))]
 
 
@@ -159,8 +166,8 @@ def _fold(name: str, height: int, least: int) -> list[str]:
                 if len(folded := textwrap.wrap(name, width, break_long_words=False) or [""]) <= height)
 
 
-def _wrap(text: str, label: str = "") -> list[str]:
-    indent = INDENT if label else 0
+def _wrap(text: str, label: str = "", indent: int = INDENT) -> list[str]:
+    indent = indent if label else 0
     kept = re.sub(r"(?<=\d) (?=(%|[mµn]?[sJW]|[KMG]?B)(\W|$))", "\0", _plain(text))  # a unit stays with its number
     return [line.replace("\0", " ") for line in textwrap.wrap(
         kept, WIDTH, initial_indent=label.ljust(indent), subsequent_indent=" " * indent, break_on_hyphens=False)]

@@ -23,7 +23,7 @@ from .._parts.world import Controls
 from .._results import conditions
 from .._results.merge import TABLES
 from .._results.result import Result
-from .._store import folders, manifest
+from .._store import folders, manifest, profile_facts
 from .._store.inputs import Inputs, add_modules, leave_out_present
 from .scenario import Scenario, ScenarioLike
 from .session import Session
@@ -98,6 +98,7 @@ class Simulation(Controls):
         conditions.refuse_errors(scenario)
         point = scenario.at_point({})
         resolved = point.to_yaml()
+        profile_facts.refuse_errors(resolved)
         self._inputs = inputs = Inputs(resolved, is_single=True)
         text = inputs.stored(resolved)
         getattr(_latest, "close", lambda: None)()

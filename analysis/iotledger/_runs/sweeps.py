@@ -33,7 +33,7 @@ from .._base.progress import Progress, Silent, TimeLeft, for_caller
 from .._base.text import noun
 from .._base.traces import Traces
 from .._results import conditions, merge
-from .._store import folders, manifest
+from .._store import folders, manifest, profile_facts
 from .._store.inputs import UP, Inputs, add_modules
 from . import executors
 from .workers import Outcome, Parcel, Task, UnderWay, run_in_process
@@ -112,6 +112,7 @@ def make_plan(scenario: Any, out: str | Path,
     """
     traces.check(scenario)
     conditions.refuse_errors(scenario)
+    profile_facts.refuse_errors(scenario.to_yaml())
     merge.wants_parquet(scenario.to_yaml())
     written = (*scenario.written, *(axis.key for axis in scenario.axes))
     lines = tuple(scenario.warnings)

@@ -31,7 +31,8 @@ import warnings
 from pathlib import Path, PurePath
 from typing import Callable, Iterable, Iterator, Mapping, NamedTuple
 
-from . import manifest, mentions, modules, programs, workspaces
+from .._base.places import OWN_PROFILES
+from . import manifest, mentions, modules, profile_facts, programs, workspaces
 from .mentions import CODE, MARK, PROFILE, PROGRAM, TEMPLATE, Mention, Place
 
 FOLDER = "inputs"
@@ -41,8 +42,6 @@ RECORDING_KEY = "serve.recording"
 UP = "../"  # from the scenario of a point to the result folder
 PART = re.compile(rf"{FOLDER}/(?:[0-9a-f]{{12}}|code[0-9]*)(?=/)")  # a folder of copies
 MAY_NAME_FILES = re.compile(r"""[\s"'\[,]/|\w:[A-Za-z_]""")  # an absolute path, or MODULE:NAME
-# ProfileFile's subfolders, by the beginning of the key; the first that fits counts.
-PROFILE_FOLDERS = {"mqtt.rateLimit": "rate-limits", "mqtt": "brokers", "fabric": "fabric", "network": "links"}
 
 Roots = tuple[tuple[str, str], ...]  # each root of the user's modules, and the folder of their copies
 
@@ -201,7 +200,7 @@ class Inputs:
 
     def _find(self, text: str) -> dict[Place, Input]:
         found = {}
-        for own in mentions.find(text) if MAY_NAME_FILES.search(text) or os.environ.get(manifest.OWN_PROFILES) else ():
+        for own in mentions.find(text) if MAY_NAME_FILES.search(text) or os.environ.get(OWN_PROFILES) else ():
             if (own.key, own.value) not in self._known:
                 self._known[own.key, own.value] = self._read_code(own) if own.kind == CODE else self._read_data(own)
             if file := self._known[own.key, own.value]:
@@ -234,10 +233,9 @@ class Inputs:
         if mention.key == workspaces.KEY and source.is_absolute():
             return self._read_workspace(mention)
         if not source.is_absolute():
-            if mention.kind != PROFILE or not (own := os.environ.get(manifest.OWN_PROFILES)):
+            if mention.kind != PROFILE or not (own := os.environ.get(OWN_PROFILES)):
                 return None
-            folder = next((name for key, name in PROFILE_FOLDERS.items() if mention.key.startswith(key)), "")
-            source = Path(own, folder, f"{source}.yaml").absolute()
+            source = Path(own, profile_facts.folder_of(mention.key), f"{source}.yaml").absolute()
         if not (digest := digest_of(mention.kind, source)):
             return None
         if mention.key == RECORDING_KEY and not self._has_recording:

@@ -26,7 +26,7 @@ from typing import Any, Iterable, Mapping, Sequence
 from .._base.places import PROFILES, VERSION
 from .._base.points import yaml_value
 from .._base.traces import Traces
-from . import modules
+from . import modules, profile_facts
 
 NAME = "manifest.json"
 FORMAT = 1  # of a manifest; a higher one says that it is not to be read as here
@@ -34,7 +34,6 @@ FORMAT = 1  # of a manifest; a higher one says that it is not to be read as here
 FIRST_FILES = ("scenario.yaml", "operations.csv", "transactions.csv", "blocks.csv", "resources.csv", "events.csv",
                "caliper.csv", "messages.csv", "summary.csv", "report.html", "latency.png", "parts.png",
                "netanim.xml", "pcap/*.pcap", "blocks/*/block_*.pb")
-OWN_PROFILES = "IOT_LEDGER_PROFILES"  # in the environment: a folder whose profiles are found by name
 LEDGER_LIBRARY = "libns3-iot-ledger-fabric.so"
 WIFI_LIBRARY = "libns3-iot-ledger-wifi.so"
 
@@ -157,6 +156,7 @@ def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: t
         "scenario": scenario,
         "versions": versions(scenario_yaml),
         "profileDigests": {**profiles, **({recording: file_digest(folder / recording)} if recording else {})},
+        profile_facts.FIELD: profile_facts.of_run(scenario, folder),
         **({"origins": dict(origins), "copiedProfiles": own} if origins else {}),
         **({"codeDigests": statistics["code_digests"], "objectsDigest": statistics.get("objects_digest", "")}
            if "code_digests" in statistics else {}),

@@ -31,7 +31,7 @@ class Publishes(Activity):
     """Messages that programmed devices published, without those that were still under way at the end."""
 
     name, chapter = "publishes", "Devices"
-    columns = ("group", "node", "outcome", "start_s", "latency_s")
+    columns = ("group", "node", "outcome", "start_s", "latency_s", "bytes", "qos")
     nouns, group, prefix = "published messages", "group", "{}.publish"
     words, whom = ("group", "outcome"), "node"
     good, bad, succeeded = "acknowledged", "refused or lost", "were accepted"

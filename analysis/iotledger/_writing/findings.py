@@ -21,7 +21,7 @@ from .._parts import own_code
 from .._parts.script_objects import Objects
 from .._results import conditions, merge
 from .._runs import key_places
-from .._store import relocation
+from .._store import profile_facts, relocation
 from .draft import Draft, untagged
 from .repairs import Repairs
 
@@ -116,6 +116,7 @@ def _check_in_python(scenario: _core.Scenario, points: Sequence[Point]) -> list[
     """The errors that the simulator cannot know of."""
     errors = list(_check_plug_ins([own_code.Use(*row) for point in points for row in point.own_parts]))
     errors += conditions.check(scenario)
+    errors += profile_facts.check(scenario.to_yaml())
     try:
         merge.wants_parquet(scenario.to_yaml())
     except ValueError as error:

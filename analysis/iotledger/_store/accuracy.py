@@ -1,0 +1,194 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The key `measured` of a profile: what its costs were measured on, the error found there, and the measured range.
+
+doc/trust.rst describes the format. The simulator ignores the key, so this module checks it.
+"""
+
+from __future__ import annotations
+
+import codecs
+import os
+import re
+import statistics
+from pathlib import Path
+from typing import Any, Callable, Iterable, Mapping, NamedTuple
+
+import yaml
+
+from .._base.points import parse_quantity
+from .._base.text import shortened
+
+KEY = "measured"
+TOLERANCE = 0.15  # of `within15`
+MOST_QUOTED = 60  # letters of a wrong value in an error
+
+Measured = dict[str, Any]  # as in the file, with numbers in base units and each entry of `range` as a list
+
+
+class Property(NamedTuple):
+    """A property of a scenario that `range` can bound."""
+
+    phrase: str  # with {} for the value
+    unit: str | None = None  # "", "s" or "B" of a number; None of a word
+    floor: float = 0.0  # smaller values count as this one, because their differences do not change the costs
+    weight: float = 0.0  # of a word: another one counts as much as a number that is so many times too large
+
+
+PROPERTIES = {
+    "organizations": Property("{} organizations", "", 1),
+    "peers": Property("{} peers", "", 1),
+    "orderers": Property("{} orderers", "", 1),
+    "channels": Property("{} channels", "", 1),
+    "ordering": Property("{} ordering", weight=4),
+    "version": Property("Fabric {}", weight=2),
+    "stateDatabase": Property("{}", weight=3),
+    "privateData": Property("{}", weight=2),
+    "sdk": Property("the SDK {}", weight=2),
+    "peerCores": Property("{} cores per peer", "", 1),
+    "sharedHost": Property("{}", weight=1.2),
+    "hostProfile": Property("the host profile {}", weight=1.4),
+    "delay": Property("a network delay of {}", "s", 5e-3),  # a local network
+    "tps": Property("{} transactions per second", "", 1),
+    "transactionsPerBlock": Property("{} transactions per block", "", 1),
+    "envelopeBytes": Property("transactions of {}", "B", 4096),  # certificates and signatures alone take about this
+    "clients": Property("{} MQTT clients", "", 1),
+    "payloadBytes": Property("payloads of {}", "B", 1024),  # the shipped broker profile has 0.6 us for 1 KB
+    "qos": Property("QoS {}", weight=1.2),
+    "threads": Property("{} broker threads", "", 1),
+    "packetCost": Property("mqtt.packetCost {}", "s", 1e-6),
+    "deliveryCost": Property("mqtt.deliveryCost {}", "s", 1e-6),
+}
+
+
+def error_of(errors: Iterable[float], of: str) -> dict[str, Any]:
+    """The entry `error`. @param errors at least one, each simulated / measured - 1 @param of what was compared"""
+    sizes = [abs(float(own)) for own in errors]
+    return {"of": of, "values": len(sizes), "median": round(statistics.median(sizes), 3),
+            "within15": round(sum(own <= TOLERANCE for own in sizes) / len(sizes), 3), "largest": round(max(sizes), 3)}
+
+
+def check_file(path: str | os.PathLike[str]) -> Measured | None:
+    """The key `measured` of a profile, if it has one. @throws ValueError with file, line and key; OSError"""
+    top = compose(Path(path).read_bytes(), str(path))
+    return read(top[KEY], str(path)) if KEY in top else None
+
+
+def compose(content: bytes, file: str) -> dict[str, yaml.Node]:
+    """The top-level entries of a profile; none if only the simulator's more lenient parser can read it.
+
+    @throws ValueError if such a file has the key `measured`
+    """
+    is_wide = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+    text = content.decode("utf-16" if is_wide else "utf-8-sig", errors="replace")
+    parse: Callable[..., yaml.Node | None] = yaml.compose
+    try:
+        return entries(parse(text, getattr(yaml, "CBaseLoader", yaml.BaseLoader)))
+    except yaml.YAMLError as error:
+        if not re.search(f"^{KEY}:", text, re.MULTILINE):
+            return {}
+        mark, problem = getattr(error, "problem_mark", None), getattr(error, "problem", None) or "a control character"
+        raise ValueError(f"{file}{f':{mark.line + 1}' if mark else ''}: expected valid YAML ({problem})") from None
+
+
+def entries(node: yaml.Node | None) -> dict[str, yaml.Node]:
+    """The values of a map by key; none of anything else."""
+    return {text_of(key): value for key, value in node.value} if isinstance(node, yaml.MappingNode) else {}
+
+
+def text_of(node: yaml.Node | None) -> str:
+    """A scalar on one line; empty for anything else."""
+    return " ".join(node.value.split()) if isinstance(node, yaml.ScalarNode) else ""
+
+
+def read(node: yaml.Node, file: str) -> Measured:
+    """Checks the value of the key. @throws ValueError with file, line and key"""
+    return _Value(node, file, KEY).map({"setup": _Value.text, "estimated": _Value.flag, "note": _Value.text,
+                                        "source": _Value.text, "error": _error, "range": _range}, "setup")
+
+
+class _Value(NamedTuple):
+    """A value in a file, which knows its place."""
+
+    node: yaml.Node
+    file: str
+    key: str
+
+    def refuse(self, expected: str) -> ValueError:
+        got = "a map" if isinstance(self.node, yaml.MappingNode) else (
+            f"a list of {len(self.node.value)}" if isinstance(self.node, yaml.SequenceNode)
+            else repr(shortened(text_of(self.node), MOST_QUOTED)))
+        return ValueError(f"{self.file}:{self.node.start_mark.line + 1}: {self.key}: expected {expected}, got {got}")
+
+    def map(self, readers: Mapping[str, Callable[[_Value], Any]], *needed: str) -> dict[str, Any]:
+        if not isinstance(self.node, yaml.MappingNode):
+            raise self.refuse(f"a map with keys such as {next(iter(readers))}")
+        found = {}
+        for key, value in self.node.value:
+            if (name := text_of(key)) not in readers:
+                raise self._replace(node=key).refuse(f"one of {', '.join(readers)}")
+            if name in found:
+                raise self._replace(node=key).refuse("each key only once")
+            found[name] = readers[name](_Value(value, self.file, f"{self.key}.{name}"))
+        for name in needed:
+            if name not in found:
+                raise ValueError(f"{self.file}:{self.node.start_mark.line + 1}: {self.key}: expected the key {name}")
+        return found
+
+    def items(self) -> list[_Value]:
+        return [self._replace(node=own) for own in self.node.value] if isinstance(self.node, yaml.SequenceNode) else [
+            self]
+
+    def text(self) -> str:
+        if not (text := text_of(self.node)):
+            raise self.refuse("a text")
+        return text
+
+    def flag(self) -> bool:
+        if text_of(self.node).lower() not in ("true", "false"):
+            raise self.refuse("true or false")
+        return text_of(self.node).lower() == "true"
+
+    def number(self, unit: str = "") -> float:
+        value, own = parse_quantity(text_of(self.node)) or (-1.0, "")
+        if value < 0 or own not in ("", unit):
+            raise self.refuse({"": "a number from 0", "s": "a time such as 15ms", "B": "a size such as 4KB"}[unit])
+        return value
+
+    def whole(self) -> int:
+        if not re.fullmatch("[1-9][0-9]{0,14}", text_of(self.node)):
+            raise self.refuse("a whole number from 1")
+        return int(text_of(self.node))
+
+    def share(self) -> float:
+        if self.number() > 1:
+            raise self.refuse("a share from 0 to 1, such as 0.85 or 85%")
+        return self.number()
+
+    def span(self, unit: str = "") -> list[float]:
+        ends = [own.number(unit) for own in self.items()]
+        if len(ends) not in (1, 2) or ends[0] > ends[-1]:
+            raise self.refuse("one value, or [minimum, maximum]")
+        return [ends[0], ends[-1]]
+
+    def words(self) -> list[str]:
+        if not (items := self.items()):
+            raise self.refuse("at least one value")
+        return [own.text() for own in items]
+
+
+def _error(value: _Value) -> dict[str, Any]:
+    found = value.map({"of": _Value.text, "values": _Value.whole, "median": _Value.number, "mean": _Value.number,
+                       "largest": _Value.number, "within15": _Value.share, "ratios": _Value.span,
+                       "fitted": _Value.flag})
+    if not found.keys() & {"median", "mean", "largest", "within15", "ratios"}:
+        raise value.refuse("at least one of median, mean, largest, within15 and ratios")
+    return found
+
+
+def _range(value: _Value) -> dict[str, Any]:
+    def reader(unit: str | None) -> Callable[[_Value], Any]:
+        return lambda own: own.words() if unit is None else own.span(unit)
+
+    return value.map({name: reader(own.unit) for name, own in PROPERTIES.items()})
