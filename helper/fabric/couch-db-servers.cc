@@ -34,6 +34,7 @@ CouchDbServers::CouchDbServers(SharedNetwork& network)
 int64_t
 CouchDbServers::Install(const FabricNetwork& fabric,
                         const FabricCostProfile* profile,
+                        double factor,
                         int64_t stream)
 {
     const auto indexes = ReadCouchIndexes(m_network.scenario);
@@ -56,6 +57,7 @@ CouchDbServers::Install(const FabricNetwork& fabric,
         {
             profile->Configure("process.couchdb", *process);
         }
+        process->ScaleCosts(factor);
         next += process->AssignStreams(next);
         const auto server = CreateObject<CouchDb>(process, costs, indexes);
         m_network.scenario.Configure(*server, "fabric");

@@ -31,8 +31,11 @@ class CouchDbServers
     explicit CouchDbServers(SharedNetwork& network); //!< @param network must outlive this
 
     /// @param profile null: the default costs @param stream first random stream of the processes
-    /// @return how many streams it took
-    int64_t Install(const FabricNetwork& fabric, const FabricCostProfile* profile, int64_t stream);
+    /// @param factor multiplies the costs @return how many streams it took
+    int64_t Install(const FabricNetwork& fabric,
+                    const FabricCostProfile* profile,
+                    double factor,
+                    int64_t stream);
 
     void Write(const std::string& folder) const; //!< queries.csv
 

@@ -10,6 +10,7 @@
 #include "ns3/couch-db.h"
 #include "ns3/disk.h"
 #include "ns3/fabric-client-costs.h"
+#include "ns3/fabric-cost-factors.h"
 #include "ns3/fabric-orderer-costs.h"
 #include "ns3/fabric-peer-costs.h"
 #include "ns3/host.h"
@@ -17,6 +18,8 @@
 #include "ns3/profile-file.h"
 #include "ns3/scenario-key.h"
 #include "ns3/string.h"
+
+#include <cmath>
 
 namespace ns3
 {
@@ -47,6 +50,17 @@ MakeVariable(const std::string& attribute, const ProfileValue& value)
     }
     return "ns3::UniformRandomVariable[Min=" + std::to_string(shortest) +
            "|Max=" + std::to_string(longest) + "]";
+}
+
+/// @return a time that may have a minus sign.
+Time
+ReadSignedTime(const ProfileValue& value)
+{
+    auto size = value.value;
+    const bool isNegative = !size.text.empty() && size.text.front() == '-';
+    size.text.erase(0, isNegative ? 1 : 0);
+    const auto time = std::llround(ProfileValue{size, value.key, value.entry}.GetTime());
+    return NanoSeconds(isNegative ? -time : time);
 }
 
 /// @return the attributes of a section and their values; none if the file does not have it.
@@ -81,7 +95,7 @@ FabricCostProfile::FabricCostProfile(const ProfileFile& file)
                                     "chaincode",
                                     "couchdb",
                                     "orderer",
-                                    "client"});
+                                    "client", "factors", "network"});
     m_name = root.Get("name").GetText();
     m_description = root.Get("description").GetText();
     root.Get("library").GetText();
@@ -91,12 +105,18 @@ FabricCostProfile::FabricCostProfile(const ProfileFile& file)
                                         std::pair{"chaincode", ChaincodeCosts::GetTypeId()},
                                         std::pair{"couchdb", CouchDbCosts::GetTypeId()},
                                         std::pair{"orderer", FabricOrdererCosts::GetTypeId()},
-                                        std::pair{"client", FabricClientCosts::GetTypeId()}})
+                                        std::pair{"client", FabricClientCosts::GetTypeId()},
+std::pair{"factors", FabricCostFactors::GetTypeId()}})
     {
         for (const auto& value : GetAttributes(root, section))
         {
             Keep(section, type, value.GetName(), value);
         }
+    }
+    if (const auto network = root.Find("network"))
+    {
+        network->CheckKeys({"AddedDelay"});
+        m_addedDelay = ReadSignedTime(network->Get("AddedDelay"));
     }
     for (const auto& value : GetAttributes(root, "process"))
     {
@@ -163,6 +183,12 @@ const std::string&
 FabricCostProfile::GetDigest() const
 {
     return m_digest;
+}
+
+Time
+FabricCostProfile::GetAddedDelay() const
+{
+    return m_addedDelay;
 }
 
 void

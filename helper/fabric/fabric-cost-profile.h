@@ -8,6 +8,7 @@
 #define FABRIC_COST_PROFILE_H
 
 #include "ns3/attribute.h"
+#include "ns3/nstime.h"
 #include "ns3/object-base.h"
 #include "ns3/ptr.h"
 #include "ns3/type-id.h"
@@ -41,6 +42,10 @@ struct ProfileValue;
  *     peer, chaincode               attributes of FabricPeerCosts and ChaincodeCosts
  *     couchdb                       attributes of CouchDbCosts
  *     orderer, client               attributes of FabricOrdererCosts and FabricClientCosts
+ *     factors                       multiply groups of these costs: Validation, Commit, Disk,
+ *                                   Endorsement, Chaincode, Ordering, Client
+ *     network
+ *       AddedDelay                  of the link of each orderer, peer and client; may be negative
  *
  * What is not written keeps the attribute's default.
  */
@@ -54,9 +59,10 @@ class FabricCostProfile
     const std::string& GetName() const;
     const std::string& GetDescription() const; //!< @return the machine
     const std::string& GetDigest() const;      //!< @return hexadecimal SHA-256 of the file
+    Time GetAddedDelay() const;
 
     /// Sets the attributes of @p object that a section has.
-    /// @param section host, disk, peer, chaincode, couchdb, orderer, client, or process.ROLE
+    /// @param section host, disk, peer, chaincode, couchdb, orderer, client, factors, or process.ROLE
     void Configure(const std::string& section, ObjectBase& object) const;
 
   private:
@@ -74,6 +80,7 @@ class FabricCostProfile
     std::string m_description;
     std::string m_digest;
     std::map<std::string, Settings> m_sections;
+    Time m_addedDelay;
 };
 
 } // namespace iotledger

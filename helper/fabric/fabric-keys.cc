@@ -323,10 +323,23 @@ DescribeFabric()
             "contain exactly one such profile.")
             .NotSwept(),
         Own("fabric.costs", Form::TEXT, "none",
-            "Cost profile, which gives the processing times of Fabric's programs: the name of a "
-            "measured profile (epyc-2-core), or a file. none: the simulator's built-in processing "
-            "times apply.")
+            "Cost profile, which gives the processing times of Fabric's peers, orderers and "
+            "clients: the name of a bundled profile (epyc-2-core or epyc-2-core-3.1), or a file "
+            "written by iot-ledger calibrate --fabric. With the value none, the simulator's "
+            "built-in processing times apply.")
             .As(Shape::PROFILE),
+        Attribute("fabric.costFactors.validation", "FabricCostFactors", "Validation"),
+        Attribute("fabric.costFactors.commit", "FabricCostFactors", "Commit"),
+        Attribute("fabric.costFactors.disk", "FabricCostFactors", "Disk"),
+        Attribute("fabric.costFactors.endorsement", "FabricCostFactors", "Endorsement"),
+        Attribute("fabric.costFactors.chaincode", "FabricCostFactors", "Chaincode"),
+        Attribute("fabric.costFactors.ordering", "FabricCostFactors", "Ordering"),
+        Attribute("fabric.costFactors.client", "FabricCostFactors", "Client"),
+        Own("results.peerLogs", Form::FLAG, "false",
+            "Whether each Fabric peer writes a log to logs/PEER.log in the run's folder. The log "
+            "has the lines of a real peer's log that report the durations of validation, commit, "
+            "chaincode execution and gRPC calls.")
+            .NotSwept(),
         Own("faults[].lie", Form::CHOICE, "alter",
             "Behavior of a compromised orderer. alter: the orderer changes a transaction in the "
             "blocks that it delivers. rehash: the orderer changes a transaction and recomputes the "
@@ -651,6 +664,12 @@ BlockRow::Describe()
                                                          "block."),
         Column("last_commit_s", &Row::lastCommit, "s", "When the last peer had committed "
                                                        "the block."),
+        Column("validation_s", &Row::validation, "s",
+            "Time that a peer took to validate the block, averaged over the peers. A real peer "
+            "reports this time in the log line 'Validated block'."),
+        Column("commit_s", &Row::commit, "s",
+            "Time that a peer took to commit the validated block, averaged over the peers. A real "
+            "peer reports this time in the log line 'Committed block'."),
     });
     // clang-format on
     return table;

@@ -78,6 +78,8 @@ struct BlockRow
     TimeCell agreed;
     TimeCell firstCommit;
     TimeCell lastCommit;
+    TimeCell validation;
+    TimeCell commit;
 };
 
 /// A row of decisions.csv. @ingroup iot-ledger

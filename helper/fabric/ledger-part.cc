@@ -12,19 +12,24 @@
 #include "ns3/chaincode-part.h"
 #include "ns3/couch-db-servers.h"
 #include "ns3/fabric-client-costs.h"
+#include "ns3/fabric-cost-factors.h"
 #include "ns3/fabric-orderer-costs.h"
 #include "ns3/fabric-peer-costs.h"
 #include "ns3/freezer.h"
 #include "ns3/ledger-settings.h"
 #include "ns3/module-workers.h"
 #include "ns3/own-consensus.h"
+#include "ns3/peer-logs.h"
 #include "ns3/pointer.h"
 #include "ns3/run-statistics.h"
+#include "ns3/scale-time.h"
 #include "ns3/simulation.h"
 #include "ns3/simulator.h"
 #include "ns3/string.h"
 #include "ns3/timeout-waits.h"
 #include "ns3/trace-handlers.h"
+
+#include <set>
 
 namespace ns3
 {
@@ -71,15 +76,13 @@ LedgerPart::LedgerPart(SharedNetwork& network, FabricNetwork::Settings settings)
         {
             m_costs->Configure("process." + role, process);
         }
+        process.ScaleCosts(m_factors->GetOfProcess(role));
         if (role == "client")
         {
             scenario.Configure(process, "workload");
         }
     });
-    if (const auto& profile = scenario.GetText("fabric.costs"); profile != "none")
-    {
-        LoadCosts(profile);
-    }
+    LoadCosts();
 }
 
 LedgerPart::~LedgerPart() = default;
@@ -96,13 +99,21 @@ LedgerPart::AddNodes()
     }
     m_fabric.Place(m_settings, m_network.hosts);
     m_network.hosts.SetConfigure(nullptr); // the costs are those of the ledger's machines
+    std::set<const Disk*> scaled; // nodes may share a machine
     for (const auto& participant : m_fabric.GetParticipants())
     {
+        const auto& disk = participant.machine.disk;
+        if (disk && scaled.insert(PeekPointer(disk)).second)
+        {
+            TimeValue latency;
+            disk->GetAttribute("SyncLatency", latency);
+            disk->SetAttribute("SyncLatency", TimeValue(ScaleTime(latency.Get(), m_factors->disk)));
+        }
         const auto tier = participant.role == "orderer" ? NodeTier::HUB
                           : participant.role == "peer"  ? NodeTier::SERVER
                                                         : NodeTier::CLIENT;
         m_network.nodes.push_back(
-            {participant.environment.node, participant.environment.name, tier});
+            {participant.environment.node, participant.environment.name, tier, false, m_costs ? m_costs->GetAddedDelay() : Time()});
     }
 }
 
@@ -127,10 +138,14 @@ LedgerPart::Install(int64_t stream)
     if (m_network.scenario.GetText("fabric.stateDatabase") == "CouchDB")
     {
         m_couchDb = std::make_shared<CouchDbServers>(m_network);
-        stream += m_couchDb->Install(m_fabric, m_costs ? &*m_costs : nullptr, stream);
+        stream += m_couchDb->Install(m_fabric, m_costs ? &*m_costs : nullptr, m_factors->GetOfProcess("couchdb"), stream);
     }
     InstallFaults(stream);
     m_recorder.Watch(m_fabric);
+    if (m_network.scenario.GetFlag("results.peerLogs"))
+    {
+        m_logs = std::make_unique<PeerLogs>(m_fabric);
+    }
     for (const auto& participant : m_fabric.GetParticipants())
     {
         m_network.connections.Watch(participant.environment.node, participant.environment.name);
@@ -220,6 +235,10 @@ LedgerPart::Write(const std::string& folder) const
     {
         m_modules->Write(folder);
     }
+    if (m_logs)
+    {
+        m_logs->Write(folder + "/logs");
+    }
     if (m_network.traces.exportBlocks)
     {
         for (const auto& channel : m_settings.channels)
@@ -285,15 +304,31 @@ LedgerPart::GetOrganizations() const
 /// @param profile a name or a file @throws std::invalid_argument if it has changed since the
 /// scenario was read
 void
-LedgerPart::LoadCosts(const std::string& profile)
+LedgerPart::LoadCosts()
 {
-    m_costs.emplace(FabricCostProfile::Load(profile));
+    if (const auto& profile = m_network.scenario.GetText("fabric.costs"); profile != "none")
+    {
+        m_costs.emplace(FabricCostProfile::Load(profile));
+    }
     const auto configure = [this](const std::string& section, Ptr<Object> costs) {
-        m_costs->Configure(section, *costs);
+        if (m_costs)
+        {
+            m_costs->Configure(section, *costs);
+        }
         return PointerValue(costs);
     };
+    m_factors = CreateObject<FabricCostFactors>();
+    configure("factors", m_factors);
+    const auto ofScenario = CreateObject<FabricCostFactors>();
+    m_network.scenario.Configure(*ofScenario, "fabric");
+    m_factors->MultiplyBy(*ofScenario);
+
+    const auto peerCosts = CreateObject<FabricPeerCosts>();
+    // The factor of the peer's process applies to all its work.
+    peerCosts->validationFactor = m_factors->validation / m_factors->GetOfProcess("peer");
+    peerCosts->commitFactor = m_factors->commit / m_factors->GetOfProcess("peer");
     auto& peers = m_fabric.GetPeerFactory();
-    peers.Set("Costs", configure("peer", CreateObject<FabricPeerCosts>()));
+    peers.Set("Costs", configure("peer", peerCosts));
     peers.Set("ChaincodeCosts", configure("chaincode", CreateObject<ChaincodeCosts>()));
     m_fabric.GetOrdererFactory().Set("Costs",
                                      configure("orderer", CreateObject<FabricOrdererCosts>()));

@@ -29,14 +29,16 @@ namespace iotledger
 {
 
 class CouchDbServers;
+struct FabricCostFactors;
 class ModuleWorkers;
+class PeerLogs;
 
 /**
  * @ingroup iot-ledger
  * @brief A ledger as `fabric:` describes it, under the load of `workload:` and of other parts.
  *
  * It writes transactions.csv, blocks.csv, conflicts.csv, caliper.csv and the recordings of rounds,
- * and the blocks themselves if that is asked for.
+ * and the blocks themselves and the peers' logs if they are asked for.
  */
 class LedgerPart : public SimulationPart
 {
@@ -62,7 +64,7 @@ class LedgerPart : public SimulationPart
     const std::vector<OrganizationSpec>& GetOrganizations() const;
 
   private:
-    void LoadCosts(const std::string& profile);
+    void LoadCosts();
     int64_t InstallWorkload(int64_t stream);
     int64_t InstallModules(int64_t stream);
     void InstallFaults(int64_t stream);
@@ -75,6 +77,7 @@ class LedgerPart : public SimulationPart
     SharedNetwork& m_network;
     FabricNetwork::Settings m_settings;
     std::optional<FabricCostProfile> m_costs; //!< none: the attributes' defaults
+    Ptr<FabricCostFactors> m_factors; //!< the profile's times the scenario's
     FabricNetwork m_fabric;
     std::shared_ptr<CouchDbServers> m_couchDb; //!< null with LevelDB
     Ptr<WorkloadRun> m_workload;
@@ -87,6 +90,7 @@ class LedgerPart : public SimulationPart
     std::deque<NodeFault> m_changing;             //!< faults whose changes have not ended
     bool m_isOver{false};
     std::unique_ptr<ModuleWorkers> m_modules; //!< null if no round runs a workload module
+    std::unique_ptr<PeerLogs> m_logs; //!< null unless they are asked for
 };
 
 } // namespace iotledger

@@ -306,6 +306,11 @@ LedgerRecorder::MakeBlocks() const
         row.agreed = TimeCell::IfReached(block.agreed);
         row.firstCommit = TimeCell::IfReached(block.firstCommit);
         row.lastCommit = TimeCell::IfReached(block.lastCommit);
+        if (block.commits > 0)
+        {
+            row.validation = block.validation / block.commits;
+            row.commit = block.commit / block.commits;
+        }
         AddRow(table, row);
     }
     return table;
@@ -627,6 +632,15 @@ LedgerRecorder::WatchPeer(Ptr<FabricPeer> peer, const std::string& name)
                     }
                 }
                 block.lastCommit = Simulator::Now();
+            }));
+    peer->TraceConnectWithoutContext(
+        "BlockTimed",
+        MakeSink<Text, uint64_t, uint32_t, Time, Time>(
+            [this](Text channel, uint64_t number, uint32_t, Time validation, Time commit) {
+                auto& block = m_blocks[{channel, number}];
+                ++block.commits;
+                block.validation += validation;
+                block.commit += commit;
             }));
     peer->TraceConnectWithoutContext(
         "ConflictsFound",

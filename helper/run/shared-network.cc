@@ -57,22 +57,25 @@ NetworkTopology::LinkAdjuster
 MakeLinkAdjuster(const SharedNetwork& network)
 {
     const Time delayCost = network.scenario.GetTime("network.link.delayCost");
-    if (network.links->IsPlain() && delayCost.IsZero())
+    const auto costs = network.scenario.FindText("fabric.costs"); // they may add a delay
+    if (network.links->IsPlain() && delayCost.IsZero() && (costs.empty() || costs == "none"))
     {
         return nullptr;
     }
-    return [delayCost, &network, hasTrunk = std::vector<bool>()](
+    return [delayCost, &network, byId = std::vector<NetworkNode>()](
                Ptr<Node> node,
                NetworkTopology::LinkSpec& link) mutable {
-        if (hasTrunk.empty()) // the parts have added their nodes by now
+        if (byId.empty()) // the parts have added their nodes by now
         {
-            hasTrunk.resize(NodeList::GetNNodes());
+            byId.resize(NodeList::GetNNodes());
             for (const auto& own : network.nodes)
             {
-                hasTrunk[own.node->GetId()] = own.hasTrunk;
+                byId[own.node->GetId()] = own;
             }
         }
-        network.links->Adjust(node->GetId(), Names::FindName(node), hasTrunk[node->GetId()], link);
+        const auto& own = byId[node->GetId()];
+        network.links->Adjust(node->GetId(), Names::FindName(node), own.hasTrunk, link);
+        link.delay = Max(link.delay + own.addedDelay, Time());
         if (!delayCost.IsZero() && !link.delay.IsZero())
         {
             link.program = MakeDelayProgram(network.hosts, node);

@@ -54,6 +54,7 @@ struct NetworkNode
     std::string name;
     NodeTier tier;
     bool hasTrunk{false}; //!< `network.trunk` describes its link, not `network.link`
+    Time addedDelay{};    //!< of its link, by a cost profile; may be negative
 };
 
 /**

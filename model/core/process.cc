@@ -9,6 +9,7 @@
 #include "ns3/double.h"
 #include "ns3/pointer.h"
 #include "ns3/run-queue.h"
+#include "ns3/scale-time.h"
 #include "ns3/simulator.h"
 #include "ns3/uinteger.h"
 
@@ -137,19 +138,43 @@ Process::~Process() = default;
 void
 Process::Submit(Time duration, Task done)
 {
-    m_host->SubmitTo(m_queue, m_variation ? Vary(duration) : duration, std::move(done));
+    m_host->SubmitTo(m_queue, GetCost(duration), std::move(done));
 }
 
 void
 Process::SubmitAfterBlocking(Time duration, Task done)
 {
-    m_host->ReturnTo(m_queue, m_variation ? Vary(duration) : duration, std::move(done));
+    m_host->ReturnTo(m_queue, GetCost(duration), std::move(done));
 }
 
 void
 Process::Kill()
 {
     m_queue->Kill();
+}
+
+void
+Process::ScaleCosts(double factor)
+{
+    m_costFactor *= factor;
+    for (auto* cost :
+         {&m_queue->wakeUpCost, &m_queue->coldCost, &m_queue->sleepCost, &m_queue->collectionCost})
+    {
+        *cost = ScaleTime(*cost, factor);
+    }
+    SetCollectionInterval(m_collectionInterval);
+}
+
+Time
+Process::GetCost(Time duration) const
+{
+    return ScaleTime(m_variation ? Vary(duration) : duration, m_costFactor);
+}
+
+Time
+Process::GetCoreTime(Time cost) const
+{
+    return m_host->GetCoreTime(ScaleTime(cost, m_costFactor));
 }
 
 Time
@@ -216,7 +241,7 @@ Process::SetNiceness(uint32_t niceness)
 void
 Process::SetWakeUpCost(Time cost)
 {
-    m_queue->wakeUpCost = m_host->GetCoreTime(cost);
+    m_queue->wakeUpCost = GetCoreTime(cost);
 }
 
 void
@@ -228,7 +253,7 @@ Process::SetBusyWakeUpShare(double share)
 void
 Process::SetColdCost(Time cost)
 {
-    m_queue->coldCost = m_host->GetCoreTime(cost);
+    m_queue->coldCost = GetCoreTime(cost);
 }
 
 void
@@ -240,13 +265,13 @@ Process::SetColdAfter(Time sleep)
 void
 Process::SetSleepCost(Time cost)
 {
-    m_queue->sleepCost = m_host->GetCoreTime(cost);
+    m_queue->sleepCost = GetCoreTime(cost);
 }
 
 void
 Process::SetCollectionCost(Time cost)
 {
-    m_queue->collectionCost = m_host->GetCoreTime(cost);
+    m_queue->collectionCost = GetCoreTime(cost);
 }
 
 void
@@ -262,7 +287,7 @@ Process::SetCollectionInterval(Ptr<RandomVariableStream> interval)
     m_queue->drawInterval = nullptr;
     if (interval)
     {
-        const Time second = m_host->GetCoreTime(Seconds(1));
+        const Time second = GetCoreTime(Seconds(1));
         m_queue->drawInterval = [interval, second] {
             return TimeStep(std::llround(interval->GetValue() * second.GetTimeStep()));
         };

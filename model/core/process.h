@@ -89,11 +89,17 @@ class Process : public Executor
     uint32_t GetRunning() const;        //!< tasks running now, each on a core
     Ptr<Host> GetHost() const;
 
+    /// From now on, all work of the process takes @p factor times as long, as on slower cores. That
+    /// includes waking up and garbage collection. The factors of several calls multiply.
+    void ScaleCosts(double factor);
+
     /// Fixes the streams of Variation and CollectionInterval. @return how many it took.
     int64_t AssignStreams(int64_t first);
 
   private:
     Time Vary(Time duration) const;
+    Time GetCost(Time duration) const; //!< @return a task's CPU time on a core of speed 1
+    Time GetCoreTime(Time cost) const; //!< @return what a cost of the attributes takes on the host
     void SetThreads(uint32_t threads);
     void SetReturnEvery(uint32_t tasks);
     void SetNiceness(uint32_t niceness);
@@ -111,6 +117,7 @@ class Process : public Executor
     Ptr<RandomVariableStream> m_collectionInterval;
     Ptr<Host> m_host;
     Ptr<RunQueue> m_queue;
+    double m_costFactor{1};
 };
 
 } // namespace iotledger

@@ -147,7 +147,12 @@ ProfileFile::GetRoot(std::initializer_list<std::string_view> known) const
         ProfileValue{m_root, m_kind, nullptr}.Refuse("a map");
     }
     ProfileValue root{m_root, "", nullptr};
-    root.CheckKeys(known);
+    auto keys = m_root; // those that the simulator reads
+    keys.entries.erase(std::remove_if(keys.entries.begin(),
+                                      keys.entries.end(),
+                                      [](const auto& entry) { return entry.key == "measured"; }),
+                       keys.entries.end());
+    ProfileValue{keys, "", nullptr}.CheckKeys(known);
     return root;
 }
 

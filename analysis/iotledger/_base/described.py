@@ -360,6 +360,14 @@ TABLES: dict[str, dict[str, Any]] = {
             "agreed_s": ("real", "s", "Earliest time at which any orderer knew that the block had reached consensus."),
             "first_commit_s": ("real", "s", "When the first peer had committed the block."),
             "last_commit_s": ("real", "s", "When the last peer had committed the block."),
+            "validation_s": (
+                "real", "s",
+                "Time that a peer took to validate the block, averaged over the peers. A real peer reports this "
+                "time in the log line 'Validated block'."),
+            "commit_s": (
+                "real", "s",
+                "Time that a peer took to commit the validated block, averaged over the peers. A real peer "
+                "reports this time in the log line 'Committed block'."),
         },
     },
     "caliper": {

@@ -14,6 +14,8 @@
 
 #include "ns3/cause-observer.h"
 #include "ns3/fabric-message.h"
+#include "ns3/scale-time.h"
+#include "ns3/simulator.h"
 
 #include <utility>
 
@@ -65,6 +67,7 @@ BlockCommitter::Validate(SharedBytes bytes)
         causes->NameSubject("validation of block " + std::to_string(number));
     }
     SetCommitting(true);
+    m_stageBegan = Simulator::Now();
     m_bytes = bytes.GetSize();
     m_transactions = m_block->data().data_size();
     m_validator.Validate(*m_block,
@@ -83,15 +86,16 @@ BlockCommitter::Refuse()
 }
 
 Time
-BlockCommitter::PerTransaction(Time fixed, Time each) const
+BlockCommitter::GetCost(Time fixed, Time each) const
 {
-    return fixed + each * m_transactions;
+    return ScaleTime(fixed + each * m_transactions, m_runtime.costs.commitFactor);
 }
 
 void
 BlockCommitter::GatherPrivateData(const std::vector<uint8_t>& codes)
 {
     m_codes = codes;
+    m_validation = Simulator::Now() - m_stageBegan;
     m_runtime.traces.blockValidated(m_channel.GetName(), m_block->header().number());
     SetCommitting(false); // a wait for private data is not CouchDB's
     m_privateData.Retrieve(m_validator.GetPrivateWriters(), codes, [this] { Append(); });
@@ -104,6 +108,7 @@ BlockCommitter::Append()
     {
         causes->NameSubject("commit of block " + std::to_string(m_block->header().number()));
     }
+    m_stageBegan = Simulator::Now();
     m_bytes += m_privateData.GetBytes();
     SetCommitting(true);
     if (m_channel.couchDb)
@@ -127,16 +132,15 @@ void
 BlockCommitter::WriteBlock()
 {
     const auto& costs = m_runtime.costs;
-    m_runtime.Run(PerTransaction(costs.appendBlock,
-                                 costs.stateValidateTransaction + costs.appendTransaction) +
-                      CostOfBytes(costs.commitByte, m_bytes),
+    m_runtime.Run(GetCost(costs.appendBlock + CostOfBytes(costs.commitByte, m_bytes),
+costs.stateValidateTransaction + costs.appendTransaction),
                   [this] { m_runtime.Sync(m_bytes, [this] { Index(); }); });
 }
 
 void
 BlockCommitter::Index()
 {
-    m_runtime.RunAfterSync(m_runtime.costs.indexBlock, [this] {
+    m_runtime.RunAfterSync(GetCost(m_runtime.costs.indexBlock), [this] {
         m_runtime.Sync(m_runtime.costs.indexEntryBytes * m_transactions,
                        [this] { m_channel.lock.LockForWriting([this] { WriteState(); }); });
     });
@@ -159,7 +163,7 @@ BlockCommitter::WriteState()
         // crash.
         m_channel.Configure(m_channel.kept.ledger.GetBlock(m_commit.number));
     }
-    m_runtime.RunAfterSync(PerTransaction(costs.writeState, costs.writeStateTransaction), [this] {
+    m_runtime.RunAfterSync(GetCost(costs.writeState, costs.writeStateTransaction), [this] {
         m_runtime.Sync(m_commit.stateBytes, [this] {
             const auto written = [this] {
                 m_channel.lock.UnlockForWriting();
@@ -174,7 +178,7 @@ void
 BlockCommitter::WriteHistory()
 {
     const auto& costs = m_runtime.costs;
-    m_runtime.RunAfterSync(PerTransaction(costs.writeHistory, costs.writeHistoryTransaction),
+    m_runtime.RunAfterSync(GetCost(costs.writeHistory, costs.writeHistoryTransaction),
                            [this] {
                                m_runtime.Sync(m_runtime.costs.indexEntryBytes *
                                                   m_commit.historyWrites,
@@ -198,6 +202,11 @@ BlockCommitter::Finish()
                                                  commit.codes[i]);
         }
     }
+    m_runtime.traces.blockTimed(m_channel.GetName(),
+                                commit.number,
+                                static_cast<uint32_t>(commit.codes.size()),
+                                m_validation,
+                                Simulator::Now() - m_stageBegan);
     m_runtime.traces.blockCommitted(m_channel.GetName(),
                                     commit.number,
                                     static_cast<uint32_t>(commit.codes.size()),

@@ -62,7 +62,8 @@ class BlockCommitter
     void WriteHistory();
     void Finish();
 
-    Time PerTransaction(Time fixed, Time each) const;
+    /// @return the CPU time of a step of the commit. @param each of the block's transactions
+    Time GetCost(Time fixed, Time each = Time()) const;
 
     const PeerRuntime& m_runtime;
     PeerChannel& m_channel;
@@ -74,6 +75,8 @@ class BlockCommitter
     int m_transactions{0};                  //!< in it
     std::vector<uint8_t> m_codes;
     FabricLedger::Commit m_commit;
+    Time m_stageBegan; //!< the validation, and then the commit
+    Time m_validation; //!< how long it took
 };
 
 } // namespace iotledger

@@ -10,6 +10,7 @@
 #include "peer-runtime.h"
 
 #include "ns3/fabric-proposal.h"
+#include "ns3/scale-time.h"
 
 #include <algorithm>
 #include <utility>
@@ -33,7 +34,8 @@ BlockValidator::Validate(const fabric::Block& block, Done done)
     m_done = std::move(done);
     m_privateWriters.clear();
     m_codes.assign(block.data().data_size(), fabric::NOT_VALIDATED);
-    m_runtime.Run(m_runtime.costs.validateBlock, [this] { StartWorkers(); });
+    const auto& costs = m_runtime.costs;
+    m_runtime.Run(ScaleTime(costs.validateBlock, costs.validationFactor), [this] { StartWorkers(); });
 }
 
 const std::map<uint32_t, std::shared_ptr<const CheckedTransaction>>&
@@ -80,7 +82,7 @@ BlockValidator::StartWorker(int first, int end)
                 CostOfBytes(m_runtime.costs.validateByte, envelope.size()) + judgement.cost;
         codes.push_back(judgement.code);
     }
-    m_runtime.Run(cost, [this, first, codes] {
+    m_runtime.Run(ScaleTime(cost, m_runtime.costs.validationFactor), [this, first, codes] {
         std::copy(codes.begin(), codes.end(), m_codes.begin() + first);
         if (--m_running == 0)
         {

@@ -108,6 +108,7 @@ struct Endorser::Job
     uint64_t height{0}; //!< [block] of the ledger that it has read
     CouchSimulation couchDb;
     uint64_t execution{0}; //!< its number
+    Time invoked; //!< when the chaincode was called
     Time overdueAt;        //!< when the chaincode is given up
     uint32_t exchangesLeft{0};
     Time peerSide;      //!< of each exchange
@@ -263,7 +264,8 @@ Endorser::Simulate(const JobPtr& job)
         membershipCost + costs.simulate + costs.stateRoundTrip * counts.GetRoundTrips();
     job->peerSide = NanoSeconds(own.GetNanoSeconds() / job->exchangesLeft);
     job->execution = m_executions++;
-    job->overdueAt = Simulator::Now() + m_runtime.settings.executeTimeout;
+    job->invoked = Simulator::Now();
+    job->overdueAt = job->invoked + m_runtime.settings.executeTimeout;
     m_executing.emplace(job->execution, job);
     if (!m_isTimed)
     {
@@ -346,6 +348,10 @@ void
 Endorser::EndSimulation(const JobPtr& job)
 {
     m_executing.erase(job->execution);
+    m_runtime.traces.chaincodeFinished(job->channel->GetName(),
+                                       job->unpacked.GetTransactionId(),
+                                       job->unpacked.chaincode,
+                                       Simulator::Now() - job->invoked);
     const auto& ledger = job->channel->kept.ledger; // it may change once the lock is released
     job->height = ledger.GetHeight();
     AddInterest(job->result, job->outcome.response);

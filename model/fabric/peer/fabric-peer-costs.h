@@ -71,6 +71,10 @@ struct FabricPeerCosts : public Object
     /// With BFT, each broadcast of a Submit call after the first. Fabric v3.1.4 with four orderers
     /// and blocks of 100 took 0.2 ms more of each of two peers for a transaction than with Raft.
     Time gatewayBroadcast;
+
+    /// Multiplies the CPU time of validating a block, with that of its signatures.
+    double validationFactor{1};
+    double commitFactor{1}; //!< multiplies the CPU time of committing a block
 };
 
 } // namespace iotledger

@@ -292,6 +292,18 @@ FabricPeer::GetTypeId()
                             "The signatures and endorsements of a block have been judged.",
                             MakeTraceSourceAccessor(&FabricPeer::blockValidated),
                             "ns3::iotledger::FabricPeerTraces::BlockValidatedCallback")
+            .AddTraceSource("BlockTimed",
+                            "How long the peer took to validate and to commit a block.",
+                            MakeTraceSourceAccessor(&FabricPeer::blockTimed),
+                            "ns3::iotledger::FabricPeerTraces::BlockTimedCallback")
+            .AddTraceSource("ChaincodeFinished",
+                            "How long a chaincode took for a proposal.",
+                            MakeTraceSourceAccessor(&FabricPeer::chaincodeFinished),
+                            "ns3::iotledger::FabricPeerTraces::ChaincodeFinishedCallback")
+            .AddTraceSource("CallAnswered",
+                            "How long the peer took to answer a unary gRPC call.",
+                            MakeTraceSourceAccessor(&FabricPeer::callAnswered),
+                            "ns3::iotledger::FabricPeerTraces::CallAnsweredCallback")
             .AddTraceSource("BlockCommitted",
                             "A block is in the ledger.",
                             MakeTraceSourceAccessor(&FabricPeer::blockCommitted),

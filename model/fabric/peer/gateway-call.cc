@@ -6,6 +6,8 @@
 
 #include "gateway-call.h"
 
+#include "ns3/fabric-peer-settings.h"
+#include "ns3/simulator.h"
 #include "ns3/external-client.h"
 #include "ns3/grpc-headers.h"
 #include "ns3/protobuf-coding.h"
@@ -56,11 +58,13 @@ ConcurrencyLimit::GetUsed() const
 
 void
 ServedCall::Serve(GrpcServer& server,
+FabricPeerTraces& traces,
                   const std::string& method,
                   std::shared_ptr<ConcurrencyLimit> limit,
                   Handler handler)
 {
-    server.Handle(method, [limit, handler](Ptr<GrpcStream> stream) {
+    const auto name = std::make_shared<const std::string>(method);
+    server.Handle(method, [limit, handler, name, &traces](Ptr<GrpcStream> stream) {
         if (!limit->TryAcquire())
         {
             stream->End(limit->GetRefusal());
@@ -69,7 +73,11 @@ ServedCall::Serve(GrpcServer& server,
         const auto call = std::make_shared<ServedCall>(stream, limit);
         stream->SetEndedCallback([call](const GrpcStatus& status) { call->End(status); });
         stream->SetMessageCallback(
-            [call, handler](const SharedBytes& request) { handler(request, call); });
+            [call, handler, name, &traces](const SharedBytes& request) {
+call->m_traces = &traces;
+call->m_method = name;
+call->m_requested = Simulator::Now();
+handler(request, call); });
     });
 }
 
@@ -147,6 +155,10 @@ ServedCall::Finish(const GrpcStatus& status)
     {
         m_limit->Release();
         m_givenUp = nullptr;
+        if (m_traces)
+        {
+            m_traces->callAnswered(*m_method, GetGrpcCodeName(status.code), Simulator::Now() - m_requested);
+        }
         std::exchange(m_stream, nullptr)->End(status);
     }
 }

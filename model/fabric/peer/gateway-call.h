@@ -21,6 +21,8 @@ namespace ns3
 namespace iotledger
 {
 
+struct FabricPeerTraces;
+
 /**
  * @brief Limits how many calls of a service are in progress. Further calls fail at once. Internal.
  *
@@ -51,8 +53,9 @@ class ServedCall
   public:
     using Handler = std::function<void(const SharedBytes& request, std::shared_ptr<ServedCall>)>;
 
-    /// Serves @p method of @p server by @p handler.
+    /// Serves @p method of @p server by @p handler. @param traces are told of each answer
     static void Serve(GrpcServer& server,
+                      FabricPeerTraces& traces,
                       const std::string& method,
                       std::shared_ptr<ConcurrencyLimit> limit,
                       Handler handler);
@@ -89,6 +92,9 @@ class ServedCall
     std::function<void()> m_givenUp;
     std::vector<SharedBytes> m_details; //!< each an ErrorDetail; only for real programs
     bool m_isOpen{true};
+    FabricPeerTraces* m_traces{nullptr}; //!< null until the request has arrived
+    std::shared_ptr<const std::string> m_method;
+    Time m_requested;
 };
 
 } // namespace iotledger

@@ -1,0 +1,120 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "peer-logs.h"
+
+#include "ns3/fabric-network.h"
+#include "ns3/simulator.h"
+#include "ns3/trace-handlers.h"
+
+#include <array>
+#include <cerrno>
+#include <cstring>
+#include <ctime>
+#include <filesystem>
+#include <fstream>
+#include <stdexcept>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+PeerLogs::PeerLogs(const FabricNetwork& network)
+    : m_epoch(network.GetEpoch())
+{
+    using Text = const std::string&;
+    const auto whole = [](Time time) {
+        return std::to_string(time.GetNanoSeconds() / 1'000'000) + "ms";
+    };
+    for (const auto& peer : network.GetPeers())
+    {
+        auto& log = m_logs[peer->GetEnvironment().name];
+        peer->TraceConnectWithoutContext(
+            "BlockTimed",
+            MakeSink<Text, uint64_t, uint32_t, Time, Time>(
+                [this, &log, whole](Text channel,
+                                    uint64_t number,
+                                    uint32_t transactions,
+                                    Time validation,
+                                    Time commit) {
+                    const auto block = " block [" + std::to_string(number) + "] ";
+                    Add(log,
+                        Simulator::Now() - commit,
+                        "committer.txvalidator",
+                        "Validate",
+                        "[" + channel + "] Validated" + block + "in " + whole(validation));
+                    Add(log,
+                        Simulator::Now(),
+                        "kvledger",
+                        "commit",
+                        "[" + channel + "] Committed" + block + "with " +
+                            std::to_string(transactions) + " transaction(s) in " + whole(commit));
+                }));
+        peer->TraceConnectWithoutContext(
+            "ChaincodeFinished",
+            MakeSink<Text, Text, Text, Time>(
+                [this, &log, whole](Text channel, Text transaction, Text chaincode, Time duration) {
+                    Add(log,
+                        Simulator::Now(),
+                        "endorser",
+                        "callChaincode",
+                        "finished chaincode: " + chaincode + " duration: " + whole(duration) +
+                            " channel=" + channel + " txID=" + transaction.substr(0, 8));
+                }));
+        peer->TraceConnectWithoutContext(
+            "CallAnswered",
+            MakeSink<Text, Text, Time>([this, &log](Text method, Text code, Time duration) {
+                const auto slash = method.rfind('/');
+                Add(log,
+                    Simulator::Now(),
+                    "comm.grpc.server",
+                    "func1",
+                    "unary call completed grpc.service=" + method.substr(1, slash - 1) +
+                        " grpc.method=" + method.substr(slash + 1) + " grpc.code=" + code +
+                        " grpc.call_duration=" + std::to_string(duration.GetSeconds() * 1e3) +
+                        "ms");
+            }));
+    }
+}
+
+void
+PeerLogs::Add(std::string& log,
+              Time time,
+              const char* logger,
+              const char* function,
+              const std::string& message) const
+{
+    const int64_t milliseconds = time.GetNanoSeconds() / 1'000'000;
+    const std::time_t seconds = m_epoch + milliseconds / 1000;
+    std::tm utc{};
+    gmtime_r(&seconds, &utc);
+    std::array<char, 32> date{};
+    std::strftime(date.data(), date.size(), "%F %T.", &utc);
+    log += date.data() + std::to_string(1000 + milliseconds % 1000).substr(1) + " UTC INFO [" +
+           logger + "] " + function + " -> " + message + "\n";
+}
+
+void
+PeerLogs::Write(const std::string& folder) const
+{
+    std::error_code error; // if this fails, so does writing the first log
+    std::filesystem::create_directories(folder, error);
+    for (const auto& [peer, log] : m_logs)
+    {
+        const auto path = std::filesystem::path(folder) / (peer + ".log");
+        std::ofstream file(path, std::ios::binary);
+        file << log;
+        file.close();
+        if (!file)
+        {
+            throw std::runtime_error(path.string() + ": cannot write: " + std::strerror(errno));
+        }
+    }
+}
+
+} // namespace iotledger
+} // namespace ns3
