@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`compare`: prints two results side by side, and writes their table and plot."""
+"""`compare`: prints two results, or a result and a measurement, side by side, and writes their table and plot."""
 
 from __future__ import annotations
 
@@ -16,13 +16,17 @@ from .errors import DONE, BadInput, one_line, unwritable
 
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
-    compare = commands.add_parser("compare", help="compare two results: ratios, confidence intervals and a plot")
+    compare = commands.add_parser("compare", help="compare two results, or a result with a Caliper report or a peer's "
+                                  "log of a real network")
     compare.add_argument("a", metavar="A", type=to_path, help="folder of the baseline result")
     compare.add_argument("b", metavar="B", type=to_path,
-                         help="folder of the result to compare with the baseline; ratios are B / A")
+                         help="folder of the result to compare with the baseline; ratios are B / A. Or a "
+                         "measurement to compare the result A with: Caliper's report.html or table, or a Fabric "
+                         "peer's log (see doc/files.rst)")
     compare.add_argument("--quantity", metavar="NAME", action="append", default=[],
                          help="show this quantity of summary.csv, or all quantities whose names end in NAME, such as "
-                         "cpu (default: the latencies, and a ledger's throughput and failures)")
+                         "cpu (default: the latencies, and a ledger's throughput and failures); with a measurement, a "
+                         "quantity such as avg_latency or commit")
     compare.add_argument("--statistic", metavar="NAME", action="append", default=[],
                          help="statistic to show: mean, p50, p95, p99 or max (default: mean, and for latencies also "
                               "p95)")
@@ -35,6 +39,7 @@ def add_parser(commands: Commands) -> None:
 def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     """Executes the command. @param fields gets those of --json @return the exit code"""
     from .._compare.comparison import compare
+    from .._compare.measured import MeasuredComparison
 
     try:
         found = compare(options.a, options.b)
@@ -54,4 +59,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
                   differences={key: {"a": a, "b": b} for key, (a, b) in found.differences.items()},
                   rows=found.select(options.quantity, options.statistic).to_dict("records"),
                   trust={side: own.to_dict() for side, own in zip("ab", found.trust)})
+    if isinstance(found, MeasuredComparison):
+        fields.update(simulated=str(found.a.folder), measured=str(found.path), point=found.point,
+                      warnings=found.warnings)
     return DONE

@@ -32,6 +32,7 @@ COLUMNS = ("quantity", "unit", "statistic", "a", "b", "ratio", "low", "high", "v
 # What is shown unless somebody chooses: ends of the names of quantities. Of the shares, only those that are not all 1.
 MAIN = ("latency", "throughput", "lost", "heard", "resume", "life", "shortest-life")
 SHARES = ("success", "delivery", "caught", "refused")
+FILE_SUFFIXES = (".html", ".htm", ".log", ".gz", ".txt", ".md", ".csv", ".tsv", ".json")
 
 Runs = Sequence[dict[str, Any]]  # the statistics of one quantity in each run of a point that has it
 
@@ -43,11 +44,28 @@ def compare(a: Result | str | os.PathLike[str], b: Result | str | os.PathLike[st
         found.print()
         found.plot("latency", "p95").savefig("tls.pdf")
 
-    Raises FileNotFoundError if a folder has no finished result, and ValueError if a result is damaged, or if
-    the two have no point or no quantity in common.
+    One of the two may instead be the path of a Caliper report or of a peer's log, from a real network. The table
+    then has the measured and the simulated values, and the errors:
+
+        il.compare("results/mine", "report.html").print()
+
+    Raises FileNotFoundError if a folder has no finished result, and ValueError if a result is damaged, if a file
+    cannot be read, or if the two have no point or no quantity in common.
     """
+    if files := [own for own in (a, b) if not isinstance(own, Result) and _is_file(Path(own))]:
+        from .measured import MeasuredComparison
+
+        if len(files) > 1:
+            raise ValueError(f"expected the folder of a result and a measured file, got two files: {a} and {b}")
+        result = b if files[0] is a else a
+        return MeasuredComparison(result if isinstance(result, Result) else Result(result), files[0])
     first, second = (own if isinstance(own, Result) else Result(own) for own in (a, b))
     return Comparison(first, first if first.folder.samefile(second.folder) else second)
+
+
+def _is_file(path: Path) -> bool:
+    """Whether a path means a file or a pipe rather than the folder of a result, even if it does not exist."""
+    return not path.is_dir() if path.exists() else path.suffix in FILE_SUFFIXES
 
 
 class Comparison:
@@ -165,7 +183,7 @@ class Comparison:
         figure = self.plot(quantity, statistic)
         table, picture = Path(out, "comparison.csv"), Path(out, "comparison.png")
         table.parent.mkdir(parents=True, exist_ok=True)
-        write_text(table, self.table.to_csv(index=False, float_format="%.10g", lineterminator="\n"))
+        write_text(table, self._saved().to_csv(index=False, float_format="%.10g", lineterminator="\n"))
         figure.savefig(picture, metadata={"Software": None})
         return table, picture
 
@@ -178,6 +196,10 @@ class Comparison:
         Path(out).mkdir(parents=True, exist_ok=True)
         return comparison_report.write(Path(out), self.a, self.b, rows, self._keys, self.differences, self.notes,
                                        self.trust)
+
+    def _saved(self) -> pd.DataFrame:
+        """What comparison.csv holds."""
+        return self.table
 
     def _labelled(self, rows: pd.DataFrame) -> pd.DataFrame:
         """With short labels for swept lists and maps."""

@@ -7,12 +7,14 @@ from __future__ import annotations
 
 import math
 import os
+import re
 from collections import Counter
 from dataclasses import astuple, dataclass
 from pathlib import Path
 from typing import Iterator, Sequence
 
 from .._base.saved_table import COUNT, RATE, Row, SavedTable, TableError
+from .._base.text import listed
 from . import caliper_tables
 from .text_file import MeasurementError, TextFile, opened
 
@@ -58,11 +60,14 @@ def read_caliper_report(path: str | os.PathLike[str]) -> CaliperReport:
 def parse(file: TextFile) -> CaliperReport:
     """@throws MeasurementError"""
     try:
-        found = [pair for table in caliper_tables.find(file) for pair in _rounds(file.path, table)]
+        tables = caliper_tables.find(file)
+        found = [pair for table in tables for pair in _rounds(file.path, table)]
     except TableError as error:
         raise MeasurementError(str(error)) from None
     if not found:
         raise file.error(_why_empty(file.head))
+    if missing := [name.replace("_", " ").title() for name in KINDS if not any(name in _known(own) for own in tables)]:
+        file.notes.append(f"The table has no column {listed(missing, 'or')}.")
     if len(points := {row.cells.get("point") for row, _ in found}) > 1:
         raise file.error(f"expected the rounds of one benchmark, got a sweep of {len(points)} points; "
                          "use the caliper.csv of one run, such as 0001/run1/caliper.csv")
@@ -77,13 +82,18 @@ def parse(file: TextFile) -> CaliperReport:
     return CaliperReport(file.path, file.notes, rounds)
 
 
+def _known(table: caliper_tables.Table) -> list[str]:
+    """The columns of numbers that a table has."""
+    names = {re.split(r" ?[(\[]", heading)[0] for heading in table.headings}
+    return [name for name in KINDS if name in names]
+
+
 def _rounds(path: Path, found: caliper_tables.Table) -> Iterator[tuple[Row, Round]]:
     # The empty first cell keeps a name that begins with # from being a comment. Infinity is the rate of 1 request.
     lines = [(number, caliper_tables.quoted(["", *("-" if cell == "Infinity" else cell for cell in cells)],
                                             found.separator.replace(" ", "\t")))
              for number, cells in [(found.line, found.headings), *found.rows]]
-    known = [name for name in KINDS if any(heading.startswith(name) for heading in found.headings)]
-    table = SavedTable(path, known[:2], KINDS, lines)
+    table = SavedTable(path, _known(found), KINDS, lines)
     steps = {name: min((step for row in table.rows if (step := table.step(row, name)) > 0), default=math.inf)
              for name in LATENCIES}
     # A spreadsheet drops the zeros at the end of a number, so the other cells show better how it was rounded.

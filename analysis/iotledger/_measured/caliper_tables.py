@@ -6,7 +6,7 @@
 Caliper writes each round twice: in a table of its own, and in the summary. The summary comes first in report.html, and
 last in the console. Tables of resources stand between them.
 
-Source: Hyperledger Caliper 0.1 to 0.6, packages/caliper-core/lib/manager/report: report.js and template/report.html.
+Source: Hyperledger Caliper 0.1 to 0.7.1, packages/caliper-core/lib/manager/report: report.js and template/report.html.
 """
 
 from __future__ import annotations
@@ -113,12 +113,13 @@ def _tables(file: TextFile, lines: Iterable[Line]) -> list[Table]:
 
 def _header(number: int, line: str) -> Table | None:
     """The table that a line begins, if it is a header."""
+    line = line.replace("\N{FULLWIDTH LEFT PARENTHESIS}", "(").replace("\N{FULLWIDTH RIGHT PARENTHESIS}", ")")
     for separator in "|\t;, ":
         cells = ([match[0] for match in HEADING.finditer(line)] if separator == " " else _split(line, separator))
         matches = [HEADING.fullmatch(" ".join(cell.strip("*").replace("_", " ").split())) for cell in cells]
         if sum(map(bool, matches)) < FEWEST_COLUMNS or separator == " " and HEADING.sub("", line).strip():
             continue
-        headings = [next(name for name in SPELLINGS if match[name]) + (match["unit"] or "") if match else cell
+        headings = [next(name for name in SPELLINGS if match[name]) + (match["unit"] or "").lower() if match else cell
                     for cell, match in zip(cells, matches)]
         skipped = next(place for place, match in enumerate(matches) if match) if separator == "|" else 0
         is_framed = separator == "|" and not cells[-1]
@@ -141,7 +142,7 @@ def _cells(line: str, table: Table) -> list[str]:
 
 def _split(line: str, separator: str) -> list[str]:
     if separator == "|":
-        return [cell.strip().replace("\\|", "|") for cell in re.split(r"(?<!\\)\|", line)]
+        return [cell.replace("&nbsp;", " ").strip().replace("\\|", "|") for cell in re.split(r"(?<!\\)\|", line)]
     try:
         return [cell.strip() for cell in next(csv.reader([line], delimiter=separator, skipinitialspace=True), [])]
     except csv.Error:

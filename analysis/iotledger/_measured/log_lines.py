@@ -4,6 +4,7 @@
 """Removes what container runtimes, log collectors and terminals add to the lines that a program writes.
 
     peer0.org1  | LINE                                     docker compose logs
+    peer0.org1|LINE                                        logspout
     [pod/peer0-7d9/peer] 2026-12-26T17:51:39.38Z LINE      kubectl logs --prefix --timestamps
     2026-12-26T17:51:39.38Z stderr F LINE                  CRI; P instead of F marks a part of a line
     Dec 26 17:51:39 host peer0[812]: LINE                  journalctl, syslog
@@ -20,6 +21,7 @@ from datetime import datetime, timezone
 from typing import Any, Iterable, Iterator
 
 MOST_PARTS = 2**20  # characters of a line that is joined from parts
+LONGEST_PREFIX = 500  # characters that are searched for a name; that of a pod has at most 253
 # The escape character may have been spelled out, replaced or removed.
 COLOUR = re.compile(r"(?:\x1b|\\u001[bB]|\\x1[bB]|\\033|\\e|\^\[|#033|[\u2190\u241b\ufffd])\[[\d;]*[mK]"
                     r"|\[\d\d?(?:;\d{1,3})*m|\ufeff")
@@ -32,13 +34,13 @@ STAMP = re.compile(r"(\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d):(\d\d(?:\.\d+)?)"
 ZONES = {"": 0, "Z": 0, "UTC": 0, "GMT": 0, "WET": 0, "WEST": 1, "CET": 1, "CEST": 2, "EET": 2, "EEST": 3, "MSK": 3,
          "WIB": 7, "HKT": 8, "JST": 9, "KST": 9, "AEST": 10, "AEDT": 11, "EST": -5, "EDT": -4, "MST": -7, "MDT": -6,
          "PST": -8, "PDT": -7}
-SOURCES = tuple(map(re.compile, (
+SOURCES = tuple(re.compile(pattern) for pattern in (
     r"\[pod/(?P<name>[^/\s]+)/[^\]\s]+\] ",  # kubectl
-    r"(?:^|\s)(?P<name>[^\s|]+) +\| ",  # docker compose, docker service
+    r"(?<!\S)(?P<name>[^\s|]+) *\|",  # docker compose, docker service, logspout
     r"^<\d+>1 \S+ (?P<host>\S+) (?P<name>\S+) ",  # syslog, RFC 5424
     r":\d\d\S* (?:[A-Z]{3,5} )?(?P<host>[\w.-]+) (?P<name>[\w./@-]+)(?:\[\d+\])?: ",  # journalctl, traditional syslog
     r"^(?P<name>[\w./-]+\.(?:log|txt)):",  # grep in several files
-)))
+))
 
 
 def unwrapped(lines: Iterable[str]) -> Iterator[tuple[int, str]]:
@@ -94,7 +96,7 @@ def without_colours(line: str) -> str:
 def source_of(prefix: str) -> tuple[str, str]:
     """The host and the container that the start of a line names. Either may be empty."""
     for pattern in SOURCES if prefix else ():
-        if match := pattern.search(prefix):
+        if match := pattern.search(prefix, 0, LONGEST_PREFIX):
             return match.groupdict().get("host", ""), match["name"]
     return "", ""
 

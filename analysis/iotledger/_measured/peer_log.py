@@ -81,15 +81,16 @@ def parse(file: TextFile, expected: str) -> PeerLog:
     rows = messages.read(file.lines())
     if (rows["kind"] == START).all():
         raise file.error(_why_empty(log_lines.without_colours(file.head).replace('\\"', '"'), messages, expected))
-    is_copy = rows.duplicated(["peer", "time_s", "digest"]) & rows["time_s"].notna()
+    is_copy = rows.pop("digest").duplicated() & rows["time_s"].notna()
     if is_copy.any():
         rows = rows[~is_copy]
     if rows["time_s"].notna().all() and not rows["time_s"].is_monotonic_increasing:
         rows = rows.sort_values("time_s", kind="stable")
 
     def table(kind: int, subject: str, name: str) -> pd.DataFrame:
-        own = rows.loc[rows["kind"] == kind, ["peer", "time_s", "subject", "name", "duration_s", "line"]]
-        return own.rename(columns={"subject": subject, "name": name}).astype({"line": int}).reset_index(drop=True)
+        names = {"peer": "peer", "time_s": "time_s", subject: "subject", name: "name", "duration_s": "duration_s",
+                 "line": "line"}
+        return pd.DataFrame({new: rows[old][rows["kind"] == kind].to_numpy() for new, old in names.items()}, copy=False)
 
     blocks = _blocks(rows[rows["kind"].isin((VALIDATED, COMMITTED))])
     return PeerLog(file.path, [*file.notes, *_notes(messages, rows, blocks, int(is_copy.sum()))], blocks,
@@ -102,7 +103,7 @@ def _blocks(rows: pd.DataFrame) -> pd.DataFrame:
     if has_times:
         rows = rows.sort_values(["time_s", "number", "kind"], kind="stable")
     blocks: list[tuple[Any, ...]] = []
-    waiting: dict[tuple[str, str, float], list[tuple[float, float, float]]] = {}
+    waiting: dict[tuple[str, str, int], list[tuple[float, float, int]]] = {}
     interrupted = set()
     for kind, peer, time, channel, number, transactions, duration, line in zip(*(rows[name] for name in (
             "kind", "peer", "time_s", "subject", "number", "transactions", "duration_s", "line"))):

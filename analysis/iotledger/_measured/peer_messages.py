@@ -21,7 +21,7 @@ from __future__ import annotations
 import math
 import re
 from array import array
-from collections import defaultdict
+from collections import Counter, defaultdict
 from itertools import count
 from typing import Iterable
 
@@ -33,9 +33,11 @@ from . import log_lines
 VALIDATED, COMMITTED, CHAINCODE, CALL, START = range(5)  # kinds of message
 METHODS = ("Endorse", "Submit", "Evaluate", "CommitStatus", "ProcessProposal")
 # `subject` is a channel or a method, and `name` a chaincode or a code. `digest` tells a line from all but its copies.
-COLUMNS = ("line", "peer", "time_s", "digest", "kind", "subject", "name", "number", "transactions", "duration_s")
+COLUMNS = {"line": "int64", "peer": "int32", "time_s": "float64", "digest": "int64", "kind": "int8", "subject": "int32",
+           "name": "int32", "number": "int64", "transactions": "int32", "duration_s": "float64"}
 LONGEST = 2**12  # characters that are searched for a block or a chaincode, whose lines have about 300
-DIGEST = 2**52 - 1  # the bits of a hash that a double holds
+HEADER = 100  # characters from the timestamp within which a line has its sequence number
+DIGEST = 2**53 - 1  # the bits of a hash that a double holds; among 4 million lines, two collide once in 1,000 logs
 
 
 def _field(key: str, value: str) -> re.Pattern[str]:
@@ -47,12 +49,13 @@ BLOCK = re.compile(r"\[([^\[\]\s]+)\] (?:Validated block \[(\d{1,15})\]|"
 # At the level DEBUG, gossip/state reports each block again, without a duration.
 NO_DURATION = re.compile(r'Committed block \[\d+\] with \d+ transaction\(s\)(?:"|\s*$)')
 FINISHED = re.compile(r"finished chaincode: (\S+) duration: (\d{1,12})ms")
-EXIT = re.compile(r'\[([^\[\]\s]*)\]\[\w*\] Exit chaincode: [^\[]*?name: ?\\?"([^"\\]+)[^\[]*?\((\d{1,12})ms\)')
+EXIT = re.compile(r'\[([^\[\]\s]*)\]\[\w*\] Exit chaincode: (?:path:\S+ )?name:\\?"([\w+-]+)\\?"[^(]*\((\d{1,12})ms\)')
 CHANNEL, METHOD, CODE = _field("channel", r"([\w.-]*)"), _field("grpc.method", r"(\w+)"), _field("grpc.code", r"(\w+)")
 # Go writes 1h2m3.5s, 6.08ms, 850µs or 90ns. The letter µ rarely survives a change of encoding.
 DURATION = _field("grpc.call_duration", r"(?:(\d{1,6})h)?(?:(\d{1,2})m)?(\d{1,12}(?:\.\d+)?(?:[eE][-+]?\d\d?)?)"
                   r'(?:(m|n|u|[^\0-\x7f]+|\\u00[bB]5|M-BM-5|\?+)?(s))?(?=[\s",}]|$)')
 SCALES = {None: 1.0, "m": 1e-3, "n": 1e-9}  # of a second; any other prefix is µ
+SEQUENCE = re.compile(r" [0-9a-f]{3,} INFO | INFO [0-9a-f]{3,} ")  # the number of a line, in the default formats
 STRUCTURED = re.compile(r'(?:"ts" ?: ?|ts=(?<!\wts=))(\d{1,12}(?:\.\d+)?(?:[eE]\+?\d\d?)?)(?=[\s,}])')
 
 
@@ -65,6 +68,7 @@ class Messages:
         self.zones: set[str] = set()
         self.is_rounded = False  # whether chaincode durations are rounded to the nearest millisecond, as in 1.4
         self._cells = array("d")
+        self._moments: dict[int, tuple[float, dict[int, int]]] = {}  # the last time of each source, and its lines
         self._texts: dict[str, int] = defaultdict(count().__next__)
         self._sources: dict[tuple[str, str], int] = defaultdict(count().__next__)
 
@@ -92,7 +96,7 @@ class Messages:
             return bool(NO_DURATION.search(line))
         channel, validated, committed, transactions, duration = match.groups()
         return self._add(number, line, match.start(), VALIDATED if validated else COMMITTED, channel, "",
-                         int(duration) / 1000, int(validated or committed), float(transactions or "nan"))
+                         int(duration) / 1000, int(validated or committed), int(transactions or 0))
 
     def _chaincode(self, number: int, line: str) -> bool:
         if match := FINISHED.search(line):
@@ -123,25 +127,40 @@ class Messages:
         return self._add(number, line, start, CALL, method[1], code[1], seconds)
 
     def _add(self, number: int, line: str, start: int, kind: int, subject: str, name: str, duration: float,
-             block: float = math.nan, transactions: float = math.nan) -> bool:
+             block: int = 0, transactions: int = 0) -> bool:
         """Adds a row. @param start of the message in the line"""
-        if ('"ts"' in line or "ts=" in line) and (field := STRUCTURED.search(line)):
+        field = STRUCTURED.search(line) if '"ts"' in line or "ts=" in line else None
+        if field:
             time, start = float(field[1]), line.find("{") if field[0][0] == '"' else field.start()
         elif stamps := list(log_lines.STAMP.finditer(line, 0, start)):
             time, start = log_lines.seconds_of(stamps[-1]), stamps[-1].start()  # earlier ones are not the peer's own
             self.zones.add(stamps[-1][3] or "")
         else:
             time = math.nan
-        self._cells.extend((number, self._sources[log_lines.source_of(line[:start])], time,
-                            hash(line[start:].rstrip()) & DIGEST, kind, self._texts[subject], self._texts[name], block,
+        source = self._sources[log_lines.source_of(line[:start])]
+        digest = hash((source, line[start:].rstrip()))  # the timestamp is part of this text
+        if kind == CALL and not field and not SEQUENCE.search(line, start, start + HEADER):
+            digest = hash((digest, self._repeats(source, time, digest)))
+        self._cells.extend((number, source, time, digest & DIGEST, kind, self._texts[subject], self._texts[name], block,
                             transactions, duration))
         return True
 
+    def _repeats(self, source: int, time: float, digest: int) -> int:
+        """How often a line has occurred since the time last changed. Without a sequence number, two calls in the same
+        millisecond may have equal lines."""
+        if source not in self._moments or self._moments[source][0] != time:
+            self._moments[source] = time, {}
+        seen = self._moments[source][1]
+        seen[digest] = seen.get(digest, 0) + 1
+        return seen[digest]
+
     def _table(self) -> pd.DataFrame:
-        cells = np.frombuffer(self._cells).reshape(-1, len(COLUMNS))
-        columns = {name: cells[:, place] for place, name in enumerate(COLUMNS)}
-        hosts = pd.Series([name for _, name in self._sources], dtype=object).value_counts()
+        """Texts are categories, and numbers are as narrow as they can be: a log may have millions of rows."""
+        cells, self._cells = np.frombuffer(self._cells).reshape(-1, len(COLUMNS)), array("d")
+        columns = {name: cells[:, place].astype(kind) for place, (name, kind) in enumerate(COLUMNS.items())}
+        del cells
+        hosts = Counter(name for _, name in self._sources)
         peers = [f"{host}/{name}" if host and hosts[name] > 1 else name for host, name in self._sources]
         for name, texts in (("peer", peers), ("subject", list(self._texts)), ("name", list(self._texts))):
-            columns[name] = np.array(texts, dtype=object)[columns[name].astype(np.int32)]
-        return pd.DataFrame(columns, copy=False)
+            columns[name] = pd.Categorical(texts).take(columns[name])
+        return pd.DataFrame(columns)

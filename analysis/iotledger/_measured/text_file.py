@@ -39,7 +39,8 @@ class TextFile:
         self.path = path
         self.notes: list[str] = []
         self._data = self._read(stream)
-        first = next(self._data, b"")
+        # A log that was truncated while its writer ran begins with zeros, as many as it had bytes.
+        first = next((data for data in self._data if data != bytes(CHUNK)), b"\0")
         for signature, kind in ARCHIVES.items():
             if first.startswith(signature):
                 raise self.error(f"expected text or gzip, got {kind}")
@@ -65,7 +66,7 @@ class TextFile:
         """All lines, each with its newline if it has one. Of a line longer than a megabyte, the middle is omitted."""
         rest = ""
         for chunk in self.chunks():
-            lines = io.StringIO(rest + chunk).readlines()
+            lines = io.StringIO(rest + chunk.replace("\0", "")).readlines()
             rest = lines.pop()[:CHUNK] if lines and not lines[-1].endswith("\n") else ""
             yield from lines
         if rest:
@@ -123,7 +124,7 @@ def _encoding(head: bytes) -> str:
 
 
 def _is_binary(head: bytes) -> bool:
-    """A log that was truncated while its writer ran begins with zeros, which therefore do not count."""
+    """Zeros at the start do not count."""
     encoding = _encoding(head).replace("cp1252", "utf-8")
     text = head.decode(encoding, errors="replace").lstrip("\0")[:SAMPLE]
     return len(re.findall("[\0-\x08\x0e-\x1a\x1c-\x1f\ufffd]", text)) >= MOST_UNPRINTABLE * len(text)

@@ -1,0 +1,110 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The verdict on a simulation that is compared with a measurement, and its figures as text."""
+
+from __future__ import annotations
+
+import math
+from typing import Sequence
+
+from .._base.text import amount, interval, noun, percent, rounded, scale_for
+from .measured_rows import DIFFERENT, KINDS, TOLERANCE, Match, Row
+
+HEAD = ("quantity", "measured", "simulated", "error", "simulated is")
+COARSE = 0.05  # the resolution, as a share of the value, above which an error is given as a range
+
+
+def deciding(rows: Sequence[Row]) -> list[Row]:
+    """The rows on which the verdict depends."""
+    return [row for row in rows if KINDS[row.quantity].decides and not row.verdict.startswith("only")]
+
+
+def least_error(row: Row) -> float:
+    """The smallest absolute error that the rounding of the measured value allows."""
+    return max(row.error_low, -row.error_high, 0.0)
+
+
+def mean_error(match: Match) -> float:
+    """The mean of `least_error` over the rows on which the verdict depends; infinite if there are none."""
+    rows = deciding(match.rows)
+    return math.fsum(map(least_error, rows)) / len(rows) if rows else math.inf
+
+
+def verdict_of(match: Match) -> str:
+    """`different load`, `differs`, `agrees` or `unclear`."""
+    rows = deciding(match.rows)
+    if not match.is_same_load:
+        return "different load"
+    if _failures(match) or any(row.verdict in DIFFERENT for row in rows):
+        return "differs"
+    # Below saturation, a throughput merely repeats the send rate.
+    return "agrees" if any(row.verdict == "close" and row.unit == "s" for row in rows) else "unclear"
+
+
+def _failures(match: Match) -> list[Row]:
+    return [row for row in match.rows if row.quantity == "fail" and row.verdict in DIFFERENT]
+
+
+def sentence_of(match: Match) -> str:
+    """How many figures are close, and which is least so."""
+    rows = deciding(match.rows)
+    parts = []
+    if rows:
+        kinds = " and ".join(dict.fromkeys(KINDS[row.quantity].words for row in rows))
+        close, unclear = (sum(row.verdict == verdict for row in rows) for verdict in ("close", "unclear"))
+        parts.append(f"Of {len(rows)} {noun(len(rows), 'figures')} for {kinds}, {close} {'is' if close == 1 else 'are'}"
+                     f" within {percent(TOLERANCE)} of the measurement" + bool(unclear) * (
+                         f", and {unclear} {'is' if unclear == 1 else 'are'} rounded too coarsely to tell"))
+        if least_error(worst := max(rows, key=least_error)) > 0:
+            parts.append(f"the largest error is {tell_error(worst)}, in the {KINDS[worst.quantity].words} of "
+                         f"{worst.name} ({amount(worst.simulated, worst.unit)} simulated, "
+                         f"{tell_measured(worst).replace('TPS', 'per second')} measured)")
+    else:
+        parts.append("No latency, throughput or time per block is known on both sides")
+    for row in _failures(match)[:1]:
+        parts.append(f"the failure rate of {row.name} is {row.verdict} in the simulation "
+                     f"({row.simulated:,.0f} failed, against {row.measured:,.0f} measured)")
+    return f"{'; '.join(parts)}."
+
+
+def cells_of(row: Row) -> list[str]:
+    """The name of the round or channel, and the cells below HEAD."""
+    is_count = row.unit == "1" and not row.ci95 > 0 and not math.isnan(row.simulated)
+    return [row.name, KINDS[row.quantity].words, tell_measured(row),
+            amount(row.simulated, "1") if is_count else interval(row.simulated, row.ci95 or math.nan, row.unit),
+            tell_error(row), row.verdict]
+
+
+def tell_measured(row: Row) -> str:
+    """A measured value, or what it may have been if its rounding is coarse: `5 to 15 ms`."""
+    if math.isnan(row.measured):
+        return ""
+    if row.unit == "1":
+        return amount(row.measured, "1")
+    factor, name = scale_for(row.measured + row.resolution / 2, row.unit)
+    if not _is_coarse(row):
+        return f"{rounded(row.measured / factor)} {name}"
+    low, high = max(row.measured - row.resolution / 2, 0), row.measured + row.resolution / 2
+    return f"{low / factor:.4g} to {high / factor:.4g} {name}"
+
+
+def tell_error(row: Row) -> str:
+    """`+3.1 %`; if the rounding is coarse, `within rounding` or `+20 % or more`."""
+    if math.isnan(row.error_low):
+        return ""
+    if not _is_coarse(row):
+        return _signed(row.error)
+    if not least_error(row):
+        return "within rounding"
+    return f"{_signed(row.error_low if row.error_low > 0 else row.error_high)} or more"
+
+
+def _is_coarse(row: Row) -> bool:
+    return row.resolution > COARSE * row.measured
+
+
+def _signed(share: float) -> str:
+    if math.isinf(share):
+        return "+∞"
+    return f"{100 * share:+,.{int(abs(share) < 0.995)}f} %" if round(share, 3) else "0 %"

@@ -1,0 +1,29 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Compares a result with its own Caliper table and a peer's log, as if a real network had written them."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import iotledger as il
+from iotledger._measured.files import MeasurementError
+from iotledger._measured.peer_log import read_peer_log
+
+
+def find_fault(folder: Path) -> str:
+    """@return what is wrong, as `trial.Ending.fault` has it; empty: nothing"""
+    result = il.Result(folder)
+    if "caliper.csv" in result.manifest["files"] and len(result.caliper) and result.caliper["point"].nunique() == 1:
+        found = il.compare(result, folder / "caliper.csv")
+        if found.warnings or (found.table["error"].abs() > 1e-9).any() or found.answer().verdict == "differs":
+            return f"a result differs from its own Caliper table: {found.answer().sentences}"
+    for path in sorted(folder.glob("*/run*/logs/*.log"))[:1]:
+        try:
+            notes = read_peer_log(path).notes
+        except MeasurementError as error:
+            notes = [] if "is empty" in str(error) else [str(error)]  # a peer may have been down all the time
+        if any("Ignored" in note or "expected" in note for note in notes):
+            return f"a peer's log is not read whole: {notes}"
+    return ""
