@@ -44,3 +44,6 @@ operations:
   ecdh-p256-derive: { cost: 80us, factors: [1], source: "a verification less a base point multiplication", estimated: true }
   socket-write: { intercept: 0ns, perByte: 0ns, factors: [1], source: "part of the programs' costs", estimated: true }
   socket-read: { intercept: 0ns, perByte: 0ns, factors: [1], source: "part of the programs' costs", estimated: true }
+measured:
+  setup: a 2.45 GHz AMD EPYC with Go 1.19.8
+  note: Its error is part of that of the Fabric profiles, which were fitted together with it.

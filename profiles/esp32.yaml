@@ -258,3 +258,7 @@ operations:
     cost: 65.2ms
     factors: *constant
     source: "[bench]: PQClean"
+measured:
+  setup: one ESP32 in published benchmarks
+  source: doc/radio-and-energy.rst
+  error: { of: TLS handshake time, values: 2, ratios: [0.44, 0.87] }

@@ -16,3 +16,7 @@ energy: # of the chip; a board's regulator and sensors come on top
   sleep: { value: 17uW, source: "[idle]" }
   busy: { value: 8.9mW, source: "[busy], taken as the power of a working core", estimated: true }
   cores: 1
+measured:
+  setup: an ESP32's times and forum reports of power
+  estimated: true
+  note: No times of cryptography were found for this chip. The link profiles nb-iot and lte-m cover its modem.

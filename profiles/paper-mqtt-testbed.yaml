@@ -188,3 +188,9 @@ operations:
     factors: *id001
     source: fitted to tables 3 and 4 of the MQTT paper by iotledger.reproduce.fit_mqtt
     estimated: true
+measured:
+  setup: the latencies in the MQTT paper
+  estimated: true
+  note: Four costs were fitted to the paper's values for 3 devices. The error leaves out L_TopicSubscribe.
+  source: doc/paper-mqtt.rst
+  error: {of: latencies for 10 devices, values: 5, ratios: [0.58, 1.18]}

@@ -258,3 +258,6 @@ operations:
     cost: 1.582ms
     factors: *steady
     source: "632 a second; github.com/lelegard/pqcbench, results/arm-rpi4-cortex-a72-linux.txt, OpenSSL 3.6.0"
+measured:
+  setup: a Raspberry Pi 4 in published benchmarks
+  note: Neither simulated times nor energy have been compared with a real board.

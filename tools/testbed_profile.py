@@ -22,6 +22,15 @@ HEAD = """\
 # says "fitted" stand for programs in an interpreter, whose every message and byte of data takes long;
 # the others are x86-server's.
 """
+# The error is that of the latencies that were not fitted (doc/paper-mqtt.rst).
+MEASURED = """\
+measured:
+  setup: the latencies in the MQTT paper
+  estimated: true
+  note: Four costs were fitted to the paper's values for 3 devices. The error leaves out L_TopicSubscribe.
+  source: doc/paper-mqtt.rst
+  error: {of: latencies for 10 devices, values: 5, ratios: [0.58, 1.18]}
+"""
 
 
 @dataclass
@@ -59,7 +68,7 @@ def write(costs: Costs, path: Path = PROFILE) -> None:
         if "samples" in row:  # measured, but not on the paper's machine
             del row["samples"]
             row.update(source="x86-server", estimated=True)
-    write_text(path, HEAD + yaml.dump(profile, sort_keys=False, default_flow_style=None, width=100))
+    write_text(path, HEAD + yaml.dump(profile, sort_keys=False, default_flow_style=None, width=100) + MEASURED)
 
 
 def read(path: Path = PROFILE) -> Costs:

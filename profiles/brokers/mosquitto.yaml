@@ -131,3 +131,13 @@ memory: # resident [B]
 #   2 32  1041: 1045us, 1074us
 #   2 32  4113: 1102us, 1101us
 #   2 32 16402: 1153us, 1208us
+measured:
+  setup: "mosquitto 2.0.11 on AMD EPYC"
+  note: "After the fit, the costs were scaled to the throughput of the saturated broker."
+  source: "doc/broker-profile.rst"
+  error: { of: "CPU time per message", values: 48, mean: 0.094, largest: 0.27, fitted: true }
+  range:
+    clients: [1, 200]
+    payloadBytes: [16, 16402]
+    threads: 1
+    hostProfile: [epyc-go-1.19, x86-server]

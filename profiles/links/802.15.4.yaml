@@ -26,3 +26,7 @@ link:
 energy:
   sent: { value: 56nJ, source: "[sheet]: 0.2 mA more than to receive, for the 94 us of a byte at this rate", estimated: true }
   awake: { value: 13.8mW, source: "[sheet]: 4.6 mA to receive" }
+measured:
+  setup: published pings and the data sheet of an nRF52840
+  estimated: true
+  note: The energy figures have not been validated.

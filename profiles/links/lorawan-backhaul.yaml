@@ -14,3 +14,7 @@ link:
   jitter: { value: 8.5ms, source: "[ping]: the deviation / sqrt(2), for one of two ways", estimated: true }
   loss: { value: 0, source: "[ping]: none of ten" }
   duty: { value: 1, source: "as NB-IoT: licensed spectrum has no limit (RFC 8376, section 2.2.2)" }
+measured:
+  setup: ten pings and the peak rates of a 4G modem
+  estimated: true
+  note: LoRa itself is not simulated, and the profile has no energy figures.

@@ -28,3 +28,11 @@ energy: # a byte costs the time that it keeps the radio active
     source: "[sheet]: 83.25 mC in the mean after a request (DTLS CID, PSM), over sleepAfter"
     estimated: true
   wake: { value: 34mJ, source: "[sheet]: 6.9 mC in the mean to attach again (DTLS CID, PSM)" }
+measured:
+  setup: published figures for a good signal
+  estimated: true
+  note: >-
+    The energy comes from an nRF9160, measured by the author of the compared values. The delay comes from a maker's
+    description, and has not been compared with a measurement.
+  source: doc/radio-and-energy.rst and doc/sleep.rst
+  error: { of: energy, values: 3, ratios: [0.66, 0.94] }

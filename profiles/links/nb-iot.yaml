@@ -40,3 +40,11 @@ energy: # a byte costs the time that it keeps the radio active
     source: "[sheet]: 46 mC in the mean after a request without early release (TLS, PSM), over sleepAfter"
     estimated: true
   wake: { value: 74mJ, source: "[sheet]: 14.75 mC in the mean to attach again (DTLS CID, PSM)" }
+measured:
+  setup: published figures for a good signal
+  estimated: true
+  note: >-
+    The energy comes from an nRF9160, measured by the author of four of the compared values. The highest ratio is for
+    release assistance; the others are at most 1.28. The delay comes from 16 pings at one location.
+  source: doc/radio-and-energy.rst and doc/sleep.rst
+  error: { of: energy, values: 6, ratios: [0.53, 5.69] }

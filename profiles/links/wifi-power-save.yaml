@@ -19,3 +19,9 @@ energy:
   awake: { value: 231mW, source: "as wifi", estimated: true }
   join: { value: 150mJ, source: "as wifi", estimated: true }
   listen: { value: 1.17mJ, source: "[guide]: 2.31 mA for 6.51 more beacons per second", estimated: true }
+measured:
+  setup: ten pings and the manuals of an ESP32
+  estimated: true
+  note: The energy per beacon comes from one of the compared sources.
+  source: doc/sleep.rst
+  error: { of: current and delay, values: 2, ratios: [0.64, 1.1] }

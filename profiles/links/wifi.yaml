@@ -23,3 +23,9 @@ energy:
   join: { value: 150mJ, source: "[boot]: the difference, less 100 mA for joinTime", estimated: true }
   sent: { value: 106nJ, source: "[sheet]: 80 mA more than to receive, for the 0.4 us of a byte", estimated: true }
   awake: { value: 231mW, source: "[sheet]: 100 mA to receive, less 30 mA", estimated: true }
+measured:
+  setup: ten pings and the data sheet of an ESP32
+  estimated: true
+  note: The boot and join times come from one of the compared sources.
+  source: doc/radio-and-energy.rst and doc/sleep.rst
+  error: { of: energy and times, values: 9, ratios: [0.21, 1.08] }

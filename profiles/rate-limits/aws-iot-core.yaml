@@ -18,3 +18,9 @@ rateLimit:
   bytesOut: { value: 512KB, source: "[limits]: the same limit, which applies to data received or sent" }
   connects: { value: 1, source: "[limits]: Connect requests per second per client ID" }
   burst: { value: 1s, source: "[limits] gives each quota per second", estimated: true }
+measured:
+  setup: the quotas that AWS documents
+  estimated: true
+  note: In one published test, the real service tolerated larger bursts. Persistent sessions catch up too fast.
+  source: doc/rate-limits.rst
+  error: { of: deliveries in a burst, values: 5, ratios: [0.28, 1] }

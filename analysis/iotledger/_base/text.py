@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import math
 import re
+import textwrap
 from typing import TYPE_CHECKING, Any, Container, Iterable, Sequence
 
 if TYPE_CHECKING:
@@ -23,6 +24,7 @@ SCALES = {
     "B": ((1024.0**3, "GB"), (1024.0**2, "MB"), (1024.0, "KB"), (1.0, "B")),
 }
 WIDTH = 100  # letters in a line of a table that is written to a file
+INDENT = 12  # of the text behind a label in the terminal
 FEWEST_LETTERS = 8  # in a line of a text that is folded, unless it is shorter
 MOST_LETTERS = 200  # of a user's text in a cell
 LEAST_SHARE = 1e-5  # that is told
@@ -111,6 +113,13 @@ def listed(words: Sequence[str], last: str = "and") -> str:
 def shortened(text: str, most: int) -> str:
     """A text of at most so many letters."""
     return text if len(text) <= most else f"{text[:most - 1]}…"
+
+
+def wrapped(text: str, label: str = "", indent: int = INDENT) -> list[str]:
+    """A text behind a label, in lines of WIDTH. A unit stays with its number."""
+    kept = re.sub(r"(?<=\d) (?=(%|[mµn]?[sJW]|[KMG]?B)(\W|$))", "\0", text)
+    return [line.replace("\0", " ") for line in textwrap.wrap(
+        kept, WIDTH, initial_indent=label.ljust(indent), subsequent_indent=" " * indent, break_on_hyphens=False)]
 
 
 def with_prefix(value: float) -> str:

@@ -5,7 +5,9 @@
 
 from __future__ import annotations
 
-from .broker_calibration import LOADS, BrokerCosts
+import json
+
+from .broker_calibration import BUSY, LOADS, PAYLOADS, PUBLISHERS, BrokerCosts
 from .broker_fit import FanOutCosts
 
 UNITS = ((1e-6, "us"), (1e-9, "ns"))
@@ -53,7 +55,27 @@ def write_profile(name: str, costs: BrokerCosts) -> str:
         lines += [f"#   {point.qos} {point.receivers:2d} {point.bytes:5d}: "
                   f"{show_time(point.seconds)}, {show_time(costs.fan_out[load].seconds(point))}"
                   for point in costs.points[load]]
-    return "\n".join(lines) + "\n"
+    return "\n".join(lines + _measured_lines(costs)) + "\n"
+
+
+def _measured_lines(costs: BrokerCosts) -> list[str]:
+    """The key `measured` (doc/trust.rst), of the costs that a simulated broker takes."""
+    fit, points = costs.fan_out[BUSY], costs.points[BUSY]
+    setup = f"{costs.about['broker'].partition(' (')[0]} on {costs.about['machine'].partition(',')[0]}"
+    clients = max([PUBLISHERS + max(point.receivers for point in points),
+                   *(each.publishers * (1 + each.subscribers) for each in costs.full)])
+    return [
+        "measured:",
+        f"  setup: {json.dumps(setup)}",
+        '  note: "After the fit, the costs were scaled to the throughput of the saturated broker."',
+        '  source: "doc/broker-profile.rst"',
+        f'  error: {{ of: "CPU time per message", values: {len(points)}, mean: {fit.mean_residual:.2g}, '
+        f"largest: {fit.largest_residual:.2g}, fitted: true }}",
+        "  range:",
+        f"    clients: [1, {clients}]",
+        f"    payloadBytes: [{min(PAYLOADS)}, {max(point.bytes for point in points)}]",
+        "    threads: 1",
+    ]
 
 
 def _fan_out_lines(load: str, fit: FanOutCosts) -> list[str]:

@@ -9,7 +9,7 @@ import re
 import textwrap
 from typing import TYPE_CHECKING, Sequence
 
-from .._base.text import WIDTH, listed, noun, shortened
+from .._base.text import INDENT, WIDTH, listed, noun, shortened, wrapped
 from .._figures.report_page import Table
 from .answer_table import notes_on
 
@@ -28,7 +28,6 @@ GAP = "  "
 AFFECTED = "; affected: "  # in a line of failures, before the nodes
 NUMBER = re.compile(r"(FAIL )?-?\d")  # how a cell begins that is aligned to the right
 RULE = "─"
-INDENT = 12  # of the text behind a label
 
 
 def lines(answer: Answer) -> list[str]:
@@ -167,10 +166,7 @@ def _fold(name: str, height: int, least: int) -> list[str]:
 
 
 def _wrap(text: str, label: str = "", indent: int = INDENT) -> list[str]:
-    indent = indent if label else 0
-    kept = re.sub(r"(?<=\d) (?=(%|[mµn]?[sJW]|[KMG]?B)(\W|$))", "\0", _plain(text))  # a unit stays with its number
-    return [line.replace("\0", " ") for line in textwrap.wrap(
-        kept, WIDTH, initial_indent=label.ljust(indent), subsequent_indent=" " * indent, break_on_hyphens=False)]
+    return wrapped(_plain(text), label, indent if label else 0)
 
 
 def _plain(text: str) -> str:

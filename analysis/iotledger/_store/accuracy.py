@@ -98,8 +98,9 @@ def entries(node: yaml.Node | None) -> dict[str, yaml.Node]:
 
 
 def text_of(node: yaml.Node | None) -> str:
-    """A scalar on one line; empty for anything else."""
-    return " ".join(node.value.split()) if isinstance(node, yaml.ScalarNode) else ""
+    """A scalar on one line, without control characters; empty for anything else."""
+    text = node.value if isinstance(node, yaml.ScalarNode) else ""
+    return " ".join("".join(letter if letter.isprintable() else " " for letter in text).split())
 
 
 def read(node: yaml.Node, file: str) -> Measured:

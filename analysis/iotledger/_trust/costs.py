@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import contextlib
+import math
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Iterator, Mapping, NamedTuple, Sequence
@@ -14,16 +15,24 @@ from .._base.points import Point
 from .._store import manifest, profile_facts
 from .._store.profile_facts import Facts
 from . import nodes as placement, operations, ranges
-from .nodes import Nodes, Tree
+from .nodes import LEDGER_ROLES, Nodes, Tree
 from .ranges import Departure, Properties
 
 if TYPE_CHECKING:
     from .._subjects.tables import Tables
 
+UNFINISHED = "unfinished"  # `merge.UNFINISHED`: the folder of such tables is next to those of the points
 KINDS = {"hosts": "host", "network": "link", "mqtt": "broker", "mqtt.rateLimit": "rate limit", "fabric": "Fabric"}
 # How much a caveat counts, on the scale of `Departure.weight`. These weights only decide what is said first.
-WEIGHTS = {"host": 0.5, "broker": 1.0, "Fabric": 2.4, "link": 2.2}
-OTHER, ESTIMATES, UNKNOWN, SCALED, ON_BOARD = 1.6, 2.0, 2.5, 3.0, 3.0
+WEIGHTS = {"host": 0.5, "broker": 1.0, "Fabric": 2.4, "link": 2.2}  # of a cost that is within its range
+OTHER = 1.6  # the same for any other kind
+ESTIMATES = 2.0  # of a host profile with estimates in use
+UNKNOWN = 2.5  # of a profile that says nothing of itself
+SCALED = ON_BOARD = 3.0  # of a speed or a factor other than 1, and of a server's costs on a board
+REPEATED = 1.4  # of a host's speed where the costs of its program already name it
+# A broker that is busy less than this share of the time adds little to any latency, even if its costs are off by a
+# factor. Its caveats then count at most IDLE_BROKER, and otherwise at least BUSY_BROKER.
+BUSY, IDLE_BROKER, BUSY_BROKER = 0.1, 1.9, 2.3
 
 
 @dataclass(frozen=True)
@@ -38,13 +47,14 @@ class Use:
     departures: Sequence[Departure] = ()
     estimated: Sequence[str] = ()  # operations and power figures
     partly_estimated: Sequence[str] = ()
+    least_weight: float = 0.0
 
     @property
     def weight(self) -> float:
         """How much its most important caveat counts."""
         is_known = bool(self.facts and self.facts.keys() & {"measured", "machine"})
         return max([WEIGHTS.get(self.kind, OTHER) if is_known else UNKNOWN, ESTIMATES * bool(self.estimated),
-                    *(own.weight for own in self.departures)])
+                    self.least_weight, *(own.weight for own in self.departures)])
 
 
 class _Run(NamedTuple):
@@ -61,6 +71,7 @@ class _Point:
     nodes: Nodes
     load: Tree  # properties of its ledger
     published: Tree  # as `ranges.of_broker` takes it
+    is_broker_idle: bool
 
     def use(self, key: str, value: Any, roles: Sequence[str] = ()) -> Use:
         """The profile that a scenario key names."""
@@ -73,10 +84,13 @@ def by_point(tables: Tables) -> Iterator[tuple[int, Use]]:
     nodes = placement.by_point(tables)
     loads = ranges.loads(tables) if "transactions" in tables else {}
     published = _published(tables)
+    rows = tables.load
+    busy = rows[(rows["role"] == "broker") & rows["kind"].isin(("cpu", "thread"))].groupby(["point", "kind"])["busy"]
+    busiest = busy.mean().groupby("point").max() if busy.ngroups else {}
     for point in tables.points:
         for run in _runs(tables, point):
             own = _Point(run.scenario, run.profiles, nodes.get(point.number, {}), loads.get(point.number, {}),
-                         published.get(point.number, {}))
+                         published.get(point.number, {}), busiest.get(point.number, 0.0) < BUSY)
             for find in (_of_ledger, _of_links, _of_broker, _of_hosts, _of_services):
                 yield from ((point.number, use) for use in find(own))
 
@@ -92,7 +106,7 @@ def _runs(tables: Tables, point: Point) -> list[_Run]:
     """The runs of a point that differ in their profiles: those kept from an earlier release may have had others."""
     top = tables.folder
     places = [top / point.folder] if (top / point.folder).is_dir() else top.parent.glob(
-        f"{point.number:04d}*") if tables.unfinished or top.name == "unfinished" else []
+        f"{point.number:04d}*") if top.name == UNFINISHED else []
     found: dict[str, _Run] = {}
     for path in sorted(path for place in places for path in place.glob(f"run*/{manifest.NAME}")):
         with contextlib.suppress(manifest.ResultError):
@@ -116,16 +130,25 @@ def _built_in(name: str, roles: Sequence[str] = ()) -> Use:
     return Use(name, facts["title"], "", facts, roles)
 
 
-def _bounded(point: _Point, use: Use, properties: Properties, role: str, *more: Departure) -> Use:
-    """Adds where a program's costs leave their range. @param role of the nodes that run the program"""
+def _bounded(point: _Point, use: Use, properties: Properties, roles: Sequence[str], most: float = math.inf) -> Use:
+    """Adds where the costs of some programs leave their range.
+
+    @param roles of their nodes, first that of the property hostProfile @param most weight of a property
+    """
+    hosts = list(placement.hosts(point.scenario, {role: point.nodes.get(role, ()) for role in roles}))
     is_on_board = any((point.use("hosts", host.get("profile")).facts or {}).get("isBoard")
-                      for *_, host in placement.hosts(point.scenario, {role: point.nodes[role]}))
-    found = ranges.departures(properties, (use.facts or {}).get("measured", {}).get("range", {}))
-    return replace(use, departures=[*more, *(own._replace(weight=ON_BOARD) if own.key == "hostProfile" and is_on_board
-                                             else own for own in found)])
+                      for role, _, host in hosts if role == roles[0])
+    found = [own._replace(weight=ON_BOARD if own.key == "hostProfile" and is_on_board else min(own.weight, most))
+             for own in ranges.departures(properties, (use.facts or {}).get("measured", {}).get("range", {}))]
+    return replace(use, departures=[*use.departures, *(own for _, name, host in hosts for own in _speed(name, host)),
+                                    *found])
 
 
-def _scaled(key: str, factor: Any) -> list[Departure]:
+def _speed(name: str, host: Tree) -> list[Departure]:
+    return _scaled(f"hosts.{name}.speed", float(host.get("speed", 1)))
+
+
+def _scaled(key: str, factor: float) -> list[Departure]:
     return [Departure(key, f"{key} {factor:g} (measured: 1)", max(SCALED, factor, 1 / factor))] * (factor != 1)
 
 
@@ -133,9 +156,10 @@ def _of_ledger(point: _Point) -> Iterator[Use]:
     if not (fabric := point.scenario.get("fabric")) or "peer" not in point.nodes:
         return
     use = _built_in("Fabric") if fabric.get("costs", "none") == "none" else point.use("fabric", fabric["costs"])
-    yield _bounded(point, use, {**ranges.of_scenario(point.scenario, point.nodes), **point.load}, "peer",
-                   *(own for name, factor in (fabric.get("costFactors") or {}).items()
-                     for own in _scaled(f"fabric.costFactors.{name}", float(factor))))
+    scaled = [own for name, factor in (fabric.get("costFactors") or {}).items()
+              for own in _scaled(f"fabric.costFactors.{name}", float(factor))]
+    yield _bounded(point, replace(use, departures=scaled),
+                   {**ranges.of_scenario(point.scenario, point.nodes), **point.load}, LEDGER_ROLES)
     if fabric.get("stateDatabase") == "CouchDB" and use.facts is not None and not use.facts.get("hasCouchDb"):
         yield _built_in("CouchDB")
     if set(":/") & set(str(fabric.get("chaincode"))):  # a plug-in, a path or an address
@@ -154,7 +178,9 @@ def _of_broker(point: _Point) -> Iterator[Use]:
     if not (mqtt := point.scenario.get("mqtt")) or "broker" not in point.nodes:
         return
     use = _built_in("broker") if mqtt.get("profile", "none") == "none" else point.use("mqtt", mqtt["profile"])
-    yield _bounded(point, use, ranges.of_broker(point.scenario, point.nodes, point.published), "broker")
+    yield _bounded(point, use if point.is_broker_idle else replace(use, least_weight=BUSY_BROKER),
+                   ranges.of_broker(point.scenario, point.nodes, point.published), ["broker"],
+                   IDLE_BROKER if point.is_broker_idle else math.inf)
     if (limit := (mqtt.get("rateLimit") or {}).get("profile", "none")) != "none":
         yield point.use("mqtt.rateLimit", limit)
 
@@ -162,7 +188,9 @@ def _of_broker(point: _Point) -> Iterator[Use]:
 def _of_hosts(point: _Point) -> Iterator[Use]:
     for role, name, host in placement.hosts(point.scenario, point.nodes):
         use, used = point.use("hosts", host.get("profile"), [role]), operations.used(point.scenario, role)
-        facts, scaled = use.facts or {}, _scaled(f"hosts.{name}.speed", float(host.get("speed", 1)))
+        facts, scaled = use.facts or {}, _speed(name, host)
+        if role in (*LEDGER_ROLES, "broker"):
+            scaled = [own._replace(weight=REPEATED) for own in scaled]
         # The simulator interpolates between the key sizes that a profile has.
         guessed = {own for own in used if facts.get("lender") or (
             " " in own and "rsaBits" in facts and own.partition(" ")[2] not in facts["rsaBits"])}

@@ -9,7 +9,7 @@ import weakref
 from dataclasses import asdict, dataclass, field
 from typing import TYPE_CHECKING, Any, Mapping, Sequence
 
-from .._base.text import listed, noun, shortened
+from .._base.text import listed, noun, shortened, wrapped
 from .._figures.report_page import Table
 from . import costs, ranges
 from .costs import Use
@@ -18,8 +18,7 @@ from .ranges import Departure
 if TYPE_CHECKING:
     from .._subjects.tables import Tables
 
-# Letters that fit behind the label in two and in three lines of the terminal, with room for the line breaks.
-SHORT, LONG = 165, 245
+SHORT, LONG = 2, 3  # lines of the terminal
 NOTABLE = ranges.ABOVE  # a caveat of less weight is only in the table
 MOST_NAMED = 3  # departures or estimates in a sentence
 MOST_SETUP, MOST_COMPARED = 70, 40  # letters of a profile's own texts in a sentence
@@ -126,7 +125,8 @@ class _Row:
                     sorted({point for point, _ in self.uses}),
                     f"{'estimated from' if measured.get('estimated') else 'measured on'} {setup}" if setup else "",
                     measured.get("error"), [own.text for own in self.departures],
-                    sorted({name for _, use in self.uses for name in use.estimated}),
+                    sorted({name for _, use in self.uses for name in use.estimated},  # cryptography takes longest
+                           key=lambda name: (name.startswith("socket"), name.endswith("power"), name)),
                     sorted({name for _, use in self.uses for name in use.partly_estimated}),
                     note, measured.get("source", ""))
 
@@ -148,17 +148,18 @@ def _of(count: int, points: int) -> str:
     return f"{count} of {points} points {'is' if count == 1 else 'are'}"
 
 
-def _text(rows: Sequence[tuple[_Row, Cost]], room: int) -> str:
+def _text(rows: Sequence[tuple[_Row, Cost]], lines: int) -> str:
     """The sentences of the first cost, and of as many further ones with a notable caveat as there is room for."""
     notable = [own for own in rows if own[0].weight >= NOTABLE] or rows[:1]
     said: list[str] = []
     for place, (row, cost) in enumerate(notable):
-        left = room - sum(len(own) + 1 for own in said) - (len(MORE) + 1) * (place + 1 < len(notable))
         versions = _sentences(row, cost)
-        fitting = [own for own in versions if len(own) <= left]
-        if not fitting and said:
+        versions += [] if said else [shortened(versions[-1], most) for most in (140, 100, 60)]  # of a user's long names
+        after = [MORE] * (place + 1 < len(notable))
+        fitting = next((own for own in versions if len(wrapped(" ".join([*said, own, *after]))) <= lines), None)
+        if not fitting:
             return " ".join([*said, MORE])
-        said.append(fitting[0] if fitting else shortened(versions[-1], left))
+        said.append(fitting)
     return " ".join(said)
 
 
@@ -216,27 +217,26 @@ def _table(rows: Sequence[tuple[_Row, Cost]], points: int) -> Table:
     for row, cost in rows:
         where = [listed(cost.roles), f"at {len(cost.points)} of {points} points" * (len(cost.points) < points)]
         users = ", ".join(filter(None, where))
-        has_range = "range" in (row.first.facts or {}).get("measured", {})
+        measured = (row.first.facts or {}).get("measured", {})
+        error = _tell_error(cost.error) if cost.error else "No error was measured." if measured else "Not known."
         here = [f"Extrapolated to {listed(cost.outside)}." if cost.outside
-                else "Within the measured range." * has_range,
+                else "Within the measured range." * ("range" in measured),
                 f"Estimates: {', '.join(cost.estimated)}." * bool(cost.estimated),
                 f"Partly estimates: {', '.join(cost.partly_estimated)}." * bool(cost.partly_estimated)]
         cells.append([_capital(cost.title.removeprefix("the ")) + f" ({users})" * bool(users),
                       f"{_capital(cost.basis)}. {cost.note}".strip() if cost.basis else cost.note,
-                      " ".join(filter(None, [_tell_error(cost.error), f"See {cost.source}." * bool(cost.source)])),
+                      " ".join(filter(None, [error, f"See {cost.source}." * bool(cost.source)])),
                       " ".join(filter(None, here))])
     return Table(["costs", "basis", "error found there", "in this scenario"], cells, 4, HEADING)
 
 
-def _tell_error(error: Mapping[str, Any] | None) -> str:
+def _tell_error(error: Mapping[str, Any]) -> str:
     """All figures of an entry `error`."""
-    if not error:
-        return "Not known."
-    figures = [*[f"simulated values were {_ratios(error)} times the measured ones" if "ratios" in error else ""],
+    figures = [f"simulated values were {_ratios(error)} times the measured ones" if "ratios" in error else "",
                *(phrase.format(_percent(error[key])) for key, phrase in (
                    ("median", "median error {}"), ("mean", "mean error {}"), ("within15", "{} within 15 %"),
                    ("largest", "largest error {}")) if key in error)]
-    about = [*[f"{error['values']:,} {noun(error['values'], 'values')}" if "values" in error else ""],
+    about = [f"{error['values']:,} {noun(error['values'], 'values')}" if "values" in error else "",
              "used in the fit" * bool(error.get("fitted"))]
     scope = ", ".join(filter(None, about))
     return (f"{_capital(error.get('of', 'values'))}{f' ({scope})' * bool(scope)}: "

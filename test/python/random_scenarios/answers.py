@@ -14,7 +14,7 @@ from typing import Iterator
 
 import iotledger as il
 import yaml
-from iotledger._results import answer, summary
+from iotledger._results import answer, summary, terminal
 from iotledger._subjects.tables import Tables
 
 from .draw import Draw
@@ -60,6 +60,7 @@ def find_faults(folder: Path, scenario: il.Scenario) -> Iterator[str]:
         return
     if not 1 <= len(found.sentences) <= 2 or " nan" in text or max(map(len, text.splitlines())) > 100:
         yield f"the answer is badly written: {text}"
+    yield from _faults_of_trust(found, yaml.safe_load(scenario.to_yaml()))
     times = _latencies(folder)
     for figure in found.figures:
         measure = {"mean": statistics.fmean, "max": max}.get(figure.statistic)
@@ -72,6 +73,16 @@ def find_faults(folder: Path, scenario: il.Scenario) -> Iterator[str]:
     for check in found.checks.get(1, ()):
         if check.clause.text == "max latency" and check.passed and slowest > check.clause.bound:
             yield f"the requirement passes in spite of a row: {slowest} s, {check}"
+
+
+def _faults_of_trust(found: answer.Answer, tree: dict) -> Iterator[str]:
+    """The costs of a ledger and of a broker are named exactly if the scenario has one, and none is unknown."""
+    titles = " ".join(own.title for own in found.trust.costs)
+    if len(terminal.trust_lines(found.trust)) not in (1, 2, 3) or "changed or is gone" in found.trust.text:
+        yield f"the entry trust is badly written: {found.trust}"
+    for section, word in (("fabric", "Fabric"), ("mqtt", "broker")):
+        if (section in tree) != (word in titles):
+            yield f"the section {section} does not match the costs: {titles}"
 
 
 def _latencies(folder: Path) -> dict[str, list[float]]:
