@@ -34,11 +34,11 @@ def lines(answer: Answer) -> list[str]:
     """Question, answer, table, bottleneck, failures, trust and warnings; then the requirement, if there is one."""
     top = [*_wrap(answer.question), *_wrap(" ".join(answer.sentences))]
     table = _table(answer, answer.table)
-    for most in (MOST_FAILURES, 2, 1):
-        bottom = _bottom(answer, most)
+    for most, is_brief in ((MOST_FAILURES, False), (MOST_FAILURES, True), (2, True), (1, True)):
+        bottom = _bottom(answer, most, is_brief)
         if len(top) + len(table) + len(bottom) + 2 <= LINES:
             return [*top, "", *table, *[""] * bool(table), *bottom, *_requirement(answer)]
-    bottom = _bottom(answer, 1, is_clipped=True)
+    bottom = _bottom(answer, 1, is_brief=True, is_clipped=True)
     room = LINES - len(top) - len(bottom)
     if len(table) > room:
         without_rule = [line for line in table if not line.startswith(RULE)]
@@ -54,8 +54,8 @@ def trust_lines(trust: Trust, label: str = "trust:", indent: int = INDENT, is_br
     return _wrap(trust.brief if is_brief else trust.text, label, indent)
 
 
-def _bottom(answer: Answer, most: int, is_clipped: bool = False) -> list[str]:
-    """@param most kinds of failures @param is_clipped whether each has only one line"""
+def _bottom(answer: Answer, most: int, is_brief: bool, is_clipped: bool = False) -> list[str]:
+    """@param most kinds of failures @param is_clipped whether each has only one line @param is_brief of trust"""
     said = _wrap(answer.bottleneck, "bottleneck:") if answer.bottleneck else []
     for place, line in enumerate(answer.failures[:most] or ["nothing"], 1):
         rest = sum(answer.failure_counts[place:])
@@ -63,7 +63,7 @@ def _bottom(answer: Answer, most: int, is_clipped: bool = False) -> list[str]:
         room = WIDTH - INDENT - len(more)
         line = line if len(line) <= room else line.partition(AFFECTED)[0]
         said += _wrap(shortened(line, room if is_clipped else MOST_LETTERS) + more, "failed:" if place == 1 else " ")
-    said += trust_lines(answer.trust, is_brief=is_clipped)
+    said += trust_lines(answer.trust, is_brief=is_brief)
     return [*said, *(line for warning in answer.warnings for line in _wrap(warning, "note:"))]
 
 
