@@ -218,7 +218,7 @@ def test_the_command_names_the_closest_point_and_keeps_text_as_text(simulated, c
 
 @pytest.mark.parametrize("arguments, cause", [
     (["mine", "none.html"], "none.html: No such file"), (["report.html", "report.html"], "got two files"),
-    (["other", "report.html"], "expected a result with a Fabric network"),
+    (["other", "report.html"], "other has no Fabric network"),
     (["mine", "report.html", "--statistic", "p95"], "expected mean"),
     (["mine", "report.html", "--quantity", "cpu"], "expected one of succ, fail")])
 def test_the_command_refuses_in_one_line(simulated, capsys, arguments, cause):
@@ -248,3 +248,17 @@ def test_a_log_is_compared_with_the_blocks(simulated, monkeypatch, has_columns):
     assert list(rows["error"]) == pytest.approx([0, 1, 0, 0] if has_columns else [math.nan] * 2 + [0, 0], nan_ok=True)
     assert any("earlier release" in note for note in found.notes) != has_columns
     assert found.answer().verdict == ("differs" if has_columns else "unclear")
+
+
+def test_a_simulation_agrees_with_its_own_log_and_table(tmp_path):
+    rounds = [{"label": "put", "operation": "CreateAsset", "txNumber": 60,
+               "rateControl": {"type": "fixed-rate", "opts": {"tps": 50}}}]
+    result = il.run({"fabric": {"BatchTimeout": "100ms"}, "crypto": {"execution": "modelled"},
+                     "results": {"peerLogs": True}, "workload": {"rounds": rounds}}, out=tmp_path / "mine")
+
+    log, own = (il.compare(result, next(result.folder.glob(name))) for name in ("logs/*.log", "caliper.csv"))
+
+    assert len(log.notes) == 1 and not log.warnings + own.warnings + own.notes
+    times = log.select(["validation", "commit"])
+    assert list(times["measured"]) == pytest.approx(list(times["simulated"]), abs=0.0005, rel=0.1)
+    assert (own.table["error"] == 0).all() and own.answer().verdict == "agrees"

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import math
 import os
 import sys
 import textwrap
@@ -55,7 +56,8 @@ class MeasuredComparison(Comparison):
         self.path, self.differences = Path(path), {}
         self._tables = tables = result._tables()
         if "caliper" not in tables and "blocks" not in tables:
-            raise ValueError(f"{result.folder}: expected a result with a Fabric network, to compare it with {path}")
+            raise ValueError(f"{path}: expected a finished result, got a file; {result.folder} has no Fabric network, "
+                             "so it cannot be compared with a Caliper report or a peer's log")
         found = read_measurement(path)
         self._is_log = isinstance(found, PeerLog)
         self.notes = list(found.notes)
@@ -194,7 +196,7 @@ class MeasuredComparison(Comparison):
 
     def _overview(self) -> tuple[list[str], list[list[str]]]:
         return [*self._tables.names, "mean error", "verdict"], [
-            [*self._tables.values[point], percent(error) if (error := mean_error(match)) < float("inf") else "",
+            [*self._tables.values[point], f"{100 * error:.1f} %" if math.isfinite(error := mean_error(match)) else "",
              verdict_of(match)] for point, match in self._matches.items()]
 
     def __repr__(self) -> str:

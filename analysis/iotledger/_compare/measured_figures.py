@@ -65,7 +65,8 @@ def sections(rows: Sequence[Row]) -> list[Section]:
     """The same panels, for the first screen of the page."""
     return [panels.bars(KINDS[quantity].words, [
         panels.Series(side, {row.name: value for row in own if not math.isnan(value := getattr(row, side))},
-                      {row.name: row.ci95 for row in own if side == "simulated" and row.ci95 > 0}, colour)
+                      {row.name: half for row in own
+                       if (half := row.ci95 if side == "simulated" else row.resolution / 2) > 0}, colour)
         for side, colour in COLOURS.items()], own[0].unit) for quantity, own in _by_quantity(rows).items()]
 
 

@@ -21,8 +21,8 @@ def deciding(rows: Sequence[Row]) -> list[Row]:
 
 
 def least_error(row: Row) -> float:
-    """The smallest absolute error that the rounding of the measured value allows."""
-    return max(row.error_low, -row.error_high, 0.0)
+    """The absolute error; if the measured value is rounded coarsely, the smallest that the rounding allows."""
+    return max(row.error_low, -row.error_high, 0.0) if _is_coarse(row) else abs(row.error)
 
 
 def mean_error(match: Match) -> float:

@@ -70,7 +70,7 @@ def parse(file: TextFile) -> CaliperReport:
         file.notes.append(f"The table has no column {listed(missing, 'or')}.")
     if len(points := {row.cells.get("point") for row, _ in found}) > 1:
         raise file.error(f"expected the rounds of one benchmark, got a sweep of {len(points)} points; "
-                         "use the caliper.csv of one run, such as 0001/run1/caliper.csv")
+                         "use the caliper.csv in the folder of one run")
     runs: dict[str, list[Round]] = {}
     for row, own in found:
         runs.setdefault(row.cells.get("run", ""), []).append(own)

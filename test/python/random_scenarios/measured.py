@@ -19,7 +19,7 @@ def find_fault(folder: Path) -> str:
         found = il.compare(result, folder / "caliper.csv")
         if found.warnings or (found.table["error"].abs() > 1e-9).any() or found.answer().verdict == "differs":
             return f"a result differs from its own Caliper table: {found.answer().sentences}"
-    for path in sorted(folder.glob("*/run*/logs/*.log"))[:1]:
+    for path in sorted(folder.glob("*/run*/logs/peer*.log"))[:1]:
         try:
             notes = read_peer_log(path).notes
         except MeasurementError as error:
