@@ -75,8 +75,7 @@ class MeasuredComparison(Comparison):
         if not self._matches:
             raise ValueError(f"{result.folder}: expected a result with {'blocks' if self._is_log else 'rounds'} of a "
                              f"workload, to compare it with {path}")
-        self.point = int(min(self._matches, key=lambda point: (not self._matches[point].is_same_load,
-                                                               mean_error(self._matches[point]))))
+        self.point = int(min(self._matches, key=lambda point: measured_text.distance(self._matches[point])))
         self._match = self._matches[self.point]
         self.notes += self._match.notes
         more = len(self._match.warnings[MOST_WARNINGS:])

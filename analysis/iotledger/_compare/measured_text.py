@@ -31,6 +31,12 @@ def mean_error(match: Match) -> float:
     return math.fsum(map(least_error, rows)) / len(rows) if rows else math.inf
 
 
+def distance(match: Match) -> tuple[bool, float, float]:
+    """Orders the points of a sweep: by whether the load differs, by the mean error, and then by the other figures."""
+    return (not match.is_same_load, mean_error(match),
+            math.fsum(least_error(row) for row in match.rows if not math.isnan(row.error_low)))
+
+
 def verdict_of(match: Match) -> str:
     """`different load`, `differs`, `agrees` or `unclear`."""
     rows = deciding(match.rows)
