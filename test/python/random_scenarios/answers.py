@@ -15,7 +15,9 @@ from typing import Iterator
 import iotledger as il
 import yaml
 from iotledger._results import answer, summary, terminal
+from iotledger._store import manifest
 from iotledger._subjects.tables import Tables
+from iotledger._trust import trust
 
 from .draw import Draw
 
@@ -60,7 +62,7 @@ def find_faults(folder: Path, scenario: il.Scenario) -> Iterator[str]:
         return
     if not 1 <= len(found.sentences) <= 2 or " nan" in text or max(map(len, text.splitlines())) > 100:
         yield f"the answer is badly written: {text}"
-    yield from _faults_of_trust(found, yaml.safe_load(scenario.to_yaml()))
+    yield from _faults_of_trust(folder, scenario.to_yaml())
     times = _latencies(folder)
     for figure in found.figures:
         measure = {"mean": statistics.fmean, "max": max}.get(figure.statistic)
@@ -75,11 +77,21 @@ def find_faults(folder: Path, scenario: il.Scenario) -> Iterator[str]:
             yield f"the requirement passes in spite of a row: {slowest} s, {check}"
 
 
-def _faults_of_trust(found: answer.Answer, tree: dict) -> Iterator[str]:
+def _faults_of_trust(folder: Path, resolved: str) -> Iterator[str]:
     """The costs of a ledger and of a broker are named exactly if the scenario has one, and none is unknown."""
-    titles = " ".join(own.title for own in found.trust.costs)
-    if len(terminal.trust_lines(found.trust)) not in (1, 2, 3) or "changed or is gone" in found.trust.text:
-        yield f"the entry trust is badly written: {found.trust}"
+    tree = yaml.safe_load(resolved)
+    manifest.write(folder, manifest.of_run(resolved, 1, {}, manifest.clocks(), ""), ())  # these runs write none
+    try:
+        found = trust.of(Tables(folder))
+        json.dumps(found.to_dict(), allow_nan=False)
+    except Exception as error:  # as above
+        yield f"there is no entry trust: {error!r}"
+        return
+    finally:
+        (folder / manifest.NAME).unlink()
+    titles = " ".join(own.title for own in found.costs)
+    if len(terminal.trust_lines(found)) not in (1, 2, 3) or any("is gone" in own.note for own in found.costs):
+        yield f"the entry trust is badly written: {found}"
     for section, word in (("fabric", "Fabric"), ("mqtt", "broker")):
         if (section in tree) != (word in titles):
             yield f"the section {section} does not match the costs: {titles}"
