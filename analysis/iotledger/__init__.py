@@ -33,9 +33,9 @@ sys.meta_path.insert(0, _moved.Finder())  # first: an installation may still hav
 __all__ = [
     "Ack", "ChaincodeResponse", "ClientIdentity", "Collection", "Comparison", "Crashed", "CriticalPath", "Future",
     "KeyModification", "Limit", "Load", "Message", "Node", "Page", "Participant", "Queue", "Refused", "Reply",
-    "Request", "Result", "RunError", "Scenario", "ScenarioError", "Simulation", "State", "SweepError", "Task", "Trace",
-    "Transaction", "Verdict", "Verifier", "World", "compare", "find", "run", "schema", "sweep", "trace",
-    "trace_sources",
+    "Request", "Result", "RunError", "Scenario", "ScenarioError", "Sensitivity", "Simulation", "State", "SweepError",
+    "Task", "Trace", "Transaction", "Verdict", "Verifier", "World", "compare", "find", "run", "schema", "sensitivity",
+    "sweep", "trace", "trace_sources",
 ]
 
 if TYPE_CHECKING:
@@ -55,6 +55,7 @@ if TYPE_CHECKING:
     from ._runs.scenario import Scenario
     from ._runs.single import Simulation, run
     from ._runs.sweeps import SweepError, sweep
+    from ._sensitivity.study import Sensitivity, sensitivity
     from ._trace.critical_path import CriticalPath, trace
 else:
     # Loaded when first used: a worker process needs none of the frames, a report no simulator.
@@ -71,6 +72,7 @@ else:
         "_runs.scenario": "Scenario",
         "_runs.single": "Simulation run",
         "_runs.sweeps": "SweepError sweep",
+        "_sensitivity.study": "Sensitivity sensitivity",
         "_parts.tasks": "Crashed Future Participant Task",
         "_parts.verifier": "Verifier",
         "_parts.waiting": "Queue",

@@ -172,3 +172,13 @@ def _wrap(text: str, label: str = "", indent: int = INDENT) -> list[str]:
 def _plain(text: str) -> str:
     """Users' text without control characters."""
     return "".join(letter if letter.isprintable() else " " for letter in text)
+
+
+def labeled(label: str, text: str) -> list[str]:
+    """The lines of an entry such as `note:`, for other commands. Without a label, the text is not indented."""
+    return _wrap(text, label)
+
+
+def table_lines(table: Table) -> list[str]:
+    """The lines of a whole table, for other commands."""
+    return [line for lines in _draw(table, len(table.head)) for line in lines]

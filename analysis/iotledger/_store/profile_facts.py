@@ -47,7 +47,7 @@ def of_run(scenario: Mapping[str, Any], folder: Path, digests: Collection[str] |
     """
     found = {}
     for key, value in dict.fromkeys(_named(scenario)):
-        path = _find(key, value, folder)
+        path = find_file(key, value, folder)
         try:
             content = path.read_bytes() if path.is_file() else b""
         except OSError:
@@ -62,7 +62,7 @@ def check(scenario_yaml: str) -> list[str]:
     errors = []
     for key, value in dict.fromkeys((own.key, own.value) for own in mentions.find(scenario_yaml)
                                     if own.kind == mentions.PROFILE):
-        path = _find(key, value, Path())
+        path = find_file(key, value, Path())
         if (os.path.isabs(value) or not path.is_relative_to(PROFILES)) and path.is_file():
             try:
                 accuracy.check_file(path)
@@ -98,7 +98,7 @@ def _named(scenario: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
         yield from ((key, str(value)) for value in values if value not in (None, "none"))
 
 
-def _find(key: str, value: str, folder: Path) -> Path:
+def find_file(key: str, value: str, folder: Path) -> Path:
     """The file that the simulator reads for a name or a path (ProfileFile)."""
     if "/" in value or value.endswith(".yaml"):
         return Path(os.path.normpath(folder / value))

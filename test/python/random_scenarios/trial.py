@@ -18,7 +18,7 @@ from pathlib import Path
 import iotledger as il
 from iotledger._runs.workers import tuned_environment
 
-from . import answers, devices, measured, results, traced, worker
+from . import answers, devices, measured, results, traced, varied, worker
 
 CPU_SECONDS = 20  # half of what a scenario may take; most take one
 # glibc fills memory that is freed, and new memory otherwise (mallopt(3), M_PERTURB): what uses one
@@ -100,7 +100,7 @@ def run(scenario: Path, out: Path, seconds: float, recorded: bool = False) -> En
 
 
 def _find_fault_of_command(folder: Path) -> str:
-    """Checks and runs the scenario of a folder as a user does, with the report, and traces one of its rows."""
+    """Checks and runs the scenario of a folder as a user does, with the report, traces a row and varies a key."""
     checked = subprocess.run([sys.executable, "-m", "iotledger", "check", str(folder / "scenario.yaml")], check=False,
                              capture_output=True, text=True)
     if checked.returncode != 0:
@@ -110,7 +110,8 @@ def _find_fault_of_command(folder: Path) -> str:
     done = subprocess.run(command, check=False, capture_output=True, text=True)
     has_run = done.returncode == 0 or "require:    FAILED" in done.stdout or "no operation succeeded" in done.stderr
     if has_run and (folder / "results" / "report.html").is_file():
-        return measured.find_fault(folder / "results") or traced.find_fault(folder / "results")
+        return (measured.find_fault(folder / "results") or traced.find_fault(folder / "results")
+                or varied.find_fault(folder))
     return f"the command fails: {done.stderr}"
 
 

@@ -1,0 +1,123 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""A factor is a value that a study varies: a key, one field of several entries, or a figure of a profile."""
+
+from __future__ import annotations
+
+import json
+import math
+import re
+from dataclasses import dataclass, replace
+from typing import Any, Callable, Mapping, NamedTuple
+
+from .._base.points import QUANTITY, UNITS
+from .._find.limit_key import Key, Steps, at
+
+COST, SETTING = "cost", "setting"
+# The keys that describe the machines and the network, which an architect measures. All others are chosen.
+COSTS = re.compile(r"hosts\..+\.(speed|wakeTime|(disk|power)\.\w+|battery\.(usable|selfDischarge|voltage))"
+                   r"|fabric\.cost(s|Factors\.\w+)|(?!mqtt\.rateLimit).*\.profile|.*(Cost|\.(compute|act|pin)Time)"
+                   r"|network\.(link|links\[.*\]|trunk|topology)\.(delays?|rate|downRate|loss|jitter|wakeTime|joinTime"
+                   r"|sleepAfter|natTimeout)|keyVerification\.scheduling\.\w+"
+                   r"|wifi\..+\.(delay|joinTime|beaconTime|pathLossExponent|(power|background)\.\w+)")
+LONG_TIME = 120.0  # [s] from which a time is written in minutes or hours
+
+
+class Change(NamedTuple):
+    """What turns the baseline into a variant."""
+
+    settings: Mapping[str, str]  # YAML by key, as --set takes them
+    profile: str = ""  # the text of an edited profile. If there is one, each key of `settings` is set to its file
+
+
+@dataclass(frozen=True)
+class Factor:
+    """Something that can be varied."""
+
+    name: str
+    kind: str  # COST or SETTING
+    value: str  # in the baseline; empty if it has no single value
+    change: Callable[[str], Change]  # to a value; throws ValueError if that is not a value of its kind
+    scaled: Callable[[float], str] | None = None  # the nearest value to a multiple of its own; None: it is no number
+    meaning: str = ""
+
+
+def kind_of(key: str) -> str:
+    """Whether a key is a cost or a setting."""
+    return COST if COSTS.fullmatch(key) else SETTING
+
+
+def of_key(key: Key, tree: Mapping[str, Any], meaning: str = "") -> Factor:
+    """A key that holds a number. Several entries keep their proportions, as in `find`. @param tree the baseline"""
+    key = replace(key, is_long=key.unit == "s" and key.value >= LONG_TIME,
+                  is_whole=key.is_whole or key.name.lower().endswith("keepalive"))
+
+    def write(value: float) -> str:
+        if key.unit == "B":
+            return next(f"{value / UNITS[name][0]:.15g}{name}" for name in ("MB", "KB", "B")
+                        if name == "B" or (value and value % UNITS[name][0] == 0))
+        return key.write(value) if value else f"0{key.unit if key.unit == 's' else ''}"
+
+    def scaled(times: float) -> str:
+        value = min(max(key.value * times, key.least), key.greatest) if key.value else 0.0
+        return write(math.ceil(value) if key.is_whole else value)
+
+    def change(text: str) -> Change:
+        value = key.read(text)
+        is_alike = not value or (not key.is_total and len(set(key.weights)) < 2)
+        texts = [write(own) for own in ([value] * len(key.places) if is_alike else key.split(value))]
+        settings = {}
+        for steps, own in zip(key.places, texts):
+            link = at(tree, steps[:-1])
+            if steps[0] == "network" and steps[-1] == "rate" and "downRate" in link:  # else it would become the rate
+                ratio = key.read(own) / key.read(link["rate"])
+                settings[_spell((*steps[:-1], "downRate"))] = write(round(key.read(link["downRate"]) * ratio))
+            settings[_spell(steps)] = own
+        return Change(_joined(settings, key, tree))
+
+    return Factor(key.name, kind_of(key.name), write(key.value), change, scaled, meaning)
+
+
+def _spell(steps: Steps) -> str:
+    return "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in steps)[1:]
+
+
+def _joined(settings: dict[str, str], key: Key, tree: Mapping[str, Any]) -> dict[str, str]:
+    """One setting with [*], if all entries of a list get the same value."""
+    starred = {(re.sub(r"\[\d+\]", "[*]", name, count=1), text) for name, text in settings.items()}
+    depth = next((place for place, step in enumerate(key.places[0]) if isinstance(step, int)), 0)
+    is_all = depth and len(starred) == 1 and 1 < len(settings) == len(at(tree, key.places[0][:depth]))
+    return dict(starred) if is_all else settings
+
+
+def number_in(text: str) -> float:
+    """The number in front of a unit; 0 if the text is no quantity."""
+    match = QUANTITY.fullmatch(text.strip())
+    return float(match[1]) if match else 0.0
+
+
+def multiple(text: str, times: float) -> str:
+    """A multiple of a quantity in its own unit, such as `5.5mW` for half of `11mW`."""
+    match = QUANTITY.fullmatch(text.strip())
+    return f"{float(match[1]) * times:.9g}{match[2]}" if match else text
+
+
+def of_quantity(keys: list[str], name: str, value: str, meaning: str = "") -> Factor:
+    """Some keys that have one value with any unit, such as a power."""
+    return Factor(name, kind_of(keys[0]), value, lambda text: Change(dict.fromkeys(keys, text)),
+                  lambda times: multiple(value, times), meaning)
+
+
+def of_delays(matrix: list[list[str]]) -> Factor:
+    """The delays between sites, which keep their proportions. The factor's value is the longest of them."""
+    key = Key("network.topology.delays", (), "s", False, 0.0, math.inf, 0.01)
+    longest = max(key.read(cell) for row in matrix for cell in row)
+
+    def change(text: str) -> Change:
+        times = key.read(text) / longest
+        return Change({key.name: json.dumps([[key.write(own) if (own := key.read(cell) * times) else "0s"
+                                              for cell in row] for row in matrix]).replace('"', "")})
+
+    return Factor(key.name, COST, key.write(longest), change, lambda times: key.write(longest * times),
+                  "delays between the sites")

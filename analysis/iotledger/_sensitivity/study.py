@@ -1,0 +1,310 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`sensitivity`: varies each uncertain cost and each main setting in turn, and tells which of them move the answer."""
+
+from __future__ import annotations
+
+import contextlib
+import math
+import os
+import re
+import tempfile
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any, Callable, Iterable, Mapping, Sequence
+
+import pandas as pd
+
+from .._base.points import yaml_text
+from .._base.progress import Progress, for_caller
+from .._base.text import listed, noun, percent
+from .._find.limit_key import tree_of
+from .._find.limit_scenario import CRYPTO
+from .._results import conditions, terminal
+from .._results.answer_figures import Figure
+from .._results.result import Result
+from .._runs import sweeps
+from .._runs.scenario import Scenario, ScenarioLike
+from .._store.folders import OtherResults
+from .._trust import trust as trusts
+from .._trust.trust import Trust
+from . import effects, files, readings, tornado_plot, variants, wording
+from .catalog import Catalog
+from .effects import MATTERS, NEGLIGIBLE, UNCLEAR, Effect
+from .factors import COST, SETTING
+from .variants import Variant, Wishes
+from .wording import Findings
+
+THRESHOLD = 0.05  # our choice: `find` resolves a limit to the same share
+# Repetitions. The baseline has FEW first. If its figures then vary by less than the threshold, as many usually tell an
+# effect of that size from chance, because the variants share its random numbers.
+FEW, MANY = 3, 5
+OF_ENERGY = re.compile(r"(?i)energy|battery|power")  # in the name of a figure
+
+
+@dataclass(frozen=True)
+class Sensitivity:
+    """What `sensitivity` returns. `print(study)` shows it as the command does."""
+
+    figure: str
+    """The main figure, such as `mean latency of create`."""
+    value: float
+    """Its value in the baseline, in seconds, bytes, 1/s, joules, watts or days, or as a fraction."""
+    measure: Sequence[str]
+    """The uncertain costs that move the main figure, the strongest first, and then those that move only others."""
+    need_not_measure: Sequence[str]
+    """The costs whose effect on the main figure is below the threshold, and that are not shown to move another."""
+    tune: Sequence[str]
+    """The settings that move a figure, in the same order as `measure`."""
+    unclear: Sequence[str]
+    """The factors whose effect on the main figure could not be told from chance, or could not be run."""
+    repetitions: int
+    """The number of runs of each variant."""
+    table: pd.DataFrame = field(repr=False)
+    """The rows of sensitivity.csv: one for each figure and variant."""
+    baseline: Result = field(repr=False)
+    """The results of the unmodified scenario, including its report."""
+    trust: Trust = field(repr=False)
+    """How far to trust the baseline: what its costs were measured on, and their error."""
+    text: str = field(repr=False)
+    """The output of the command `sensitivity`."""
+    _findings: Findings = field(repr=False)
+
+    def plot(self, figure: str | None = None) -> Any:
+        """Returns the tornado plot as a matplotlib figure.
+
+        Args:
+            figure: A value of the table's column `figure`. Default: the main figure.
+
+        Raises:
+            ValueError: The study has no such figure.
+        """
+        known = {own.figure.label: own for own in self._findings.tornadoes}
+        if (figure or self.figure) not in known:
+            raise ValueError(f"figure: expected {listed([repr(own) for own in known], 'or')}, got '{figure}'")
+        return tornado_plot.draw(known[figure or self.figure])
+
+    def to_dict(self) -> dict[str, Any]:
+        """Returns what `sensitivity --json` prints of the study. A number that is missing is NaN."""
+        found = self._findings
+        return {"question": found.question, "answer": found.sentences, "figure": self.figure,
+                "unit": found.main.figure.unit, "value": self.value, "threshold": found.threshold,
+                "repetitions": self.repetitions, "point": dict(found.point), "modelled": found.is_modelled,
+                **{name: list(getattr(self, name)) for name in ("measure", "need_not_measure", "tune", "unclear")},
+                "rows": self.table.to_dict("records"), "trust": self.trust.to_dict()}
+
+    def __str__(self) -> str:
+        return self.text
+
+
+class Study:
+    """Runs the baseline, and then its variants."""
+
+    def __init__(self, scenario: Scenario, entries: Sequence[str], wishes: Wishes, with_defaults: bool = False,
+                 repetitions: int | None = None, threshold: float = THRESHOLD, as_written: bool = False):
+        """Checks what is asked. @param entries the figures, as the key `answer` names them @throws ValueError"""
+        if not 0 < threshold < 1:
+            raise ValueError(f"threshold: expected a share between 0 and 1, such as 0.05, got '{threshold}'")
+        if repetitions is not None and repetitions < 1:
+            raise ValueError(f"repetitions: expected a whole number from 1, got '{repetitions}'")
+        conditions.refuse_errors(scenario)
+        self._point = {axis.key: axis.values[0] for axis in scenario.core.axes}
+        self._baseline = Scenario(scenario.core.at_point(self._point), scenario.objects)
+        self._entries = [_check_entry(text, self._baseline) for text in entries]
+        self._is_modelled = not as_written and tree_of(self._baseline).get("crypto", {}).get("execution") == "real"
+        if self._is_modelled:  # as in `find`: it takes the same simulated time, and half of the CPU time
+            self._baseline.set(CRYPTO, "modelled")
+        self._threshold = threshold
+        self._few, self._many = (repetitions or max(own, scenario.repetitions) for own in (FEW, MANY))
+        tree = tree_of(self._baseline)
+        with_energy = any(map(OF_ENERGY.search, self._entries or conditions.terms_of(tree))) or (
+            not self._entries and any("battery" in host for host in tree["hosts"].values()))
+        catalog = Catalog(self._baseline)
+        try:
+            self._ranges = variants.choose(catalog, wishes, with_defaults, with_energy)
+        except ValueError as error:
+            raise ValueError(f"vary: {str(error).removeprefix('Scenario.set: ')}") from None
+        varied = {own.factor.name for own in self._ranges}
+        self._lossless = [key for key in catalog.lossless() if key not in varied] * (with_defaults or not wishes)
+
+    def run(self, out: Path, jobs: int | None, progress: Callable[[], Progress | None],
+            say: Callable[[str], None]) -> Sensitivity:
+        """Makes the runs that are not in a folder yet, and writes the study's files there.
+
+        @throws FileExistsError if the folder has other results, ValueError if the scenario has no such figure,
+                SweepError if a run of the baseline fails, SweepInterrupted
+        """
+        with sweeps.locked(out):
+            if (out / "scenario.yaml").exists() or (out / "manifest.json").exists():
+                raise FileExistsError(f"{out}: expected a folder for a study, found the results of a scenario")
+            made = variants.make(self._baseline, self._ranges, out / "profiles")
+            self._announce(made, say)
+            pilot = _plan(self._baseline, out / files.BASELINE, self._few)
+            _make_runs([pilot], jobs, progress())
+            figures = readings.choose(pilot, self._entries)
+            repetitions = self._repetitions(pilot, figures, say)
+            baseline = _plan(self._baseline, pilot.out, repetitions)
+            plans = {own.name: _plan(own.scenario, out / files.RUNS / own.name, repetitions)
+                     for own in made if own.scenario}
+            failed = {}
+            try:
+                _make_runs([baseline, *plans.values()], jobs, progress())
+            except sweeps.SweepError as error:
+                failed = {Path(own.task.folder).parents[1]: own.error for own in reversed(error.failures)}
+                if baseline.out in failed:
+                    raise
+            trust = trusts.of(sweeps.execute(baseline))  # its runs are there: this makes the report
+            tornadoes = self._judge(figures, baseline, [
+                (own, plans.get(own.name), failed.get(out / files.RUNS / own.name, "")) for own in made])
+            findings = Findings(tornadoes, self._threshold, repetitions, self._point, self._lossless, self._is_modelled)
+            return self._conclude(findings, trust, out)
+
+    def _announce(self, made: Sequence[Variant], say: Callable[[str], None]) -> None:
+        count = sum(own.scenario is not None for own in made)
+        span = sorted({self._few, self._many})
+        totals = [(count + 1) * own for own in span]
+        lines = terminal.labeled("sweep:", wording.tell_point(self._point)) if self._point else []
+        for kind in wording.KINDS:
+            if names := [own.factor.name for own in self._ranges if own.factor.kind == kind]:
+                lines += terminal.labeled(f"{kind}s:", ", ".join(names))
+        say("\n".join([*lines, *terminal.labeled("runs:", (
+            f"{' or '.join(map(str, totals))}: the baseline and {count} {noun(count, 'variants')}, with "
+            f"{' or '.join(map(str, span))} {noun(span[-1], 'repetitions')} each"
+            + f". The baseline's first {self._few} runs decide which." * (len(span) > 1)))]))
+
+    def _repetitions(self, pilot: sweeps.Plan, figures: Sequence[Figure], say: Callable[[str], None]) -> int:
+        """A main figure that is a count or a share is never steady: a few runs say little about rare events."""
+        if self._few == self._many:
+            return self._few
+        spreads = {figure.label: math.inf if math.isnan(sum(own.runs)) else
+                   (max(own.runs) - min(own.runs)) / abs(own.value or 1.0)
+                   for figure, own in zip(figures, readings.of_plans([pilot], figures)[0])}
+        label = max(spreads, key=spreads.__getitem__)
+        if math.isinf(spreads[label]):
+            count, why = self._many, f"some runs have no {label}"
+        elif spreads[label] > self._threshold:
+            count, why = self._many, f"the {label} varies by {percent(spreads[label])} between runs"
+        elif figures[0].unit == "1":
+            count, why = self._many, f"the {figures[0].label} can depend on rare events"
+        else:
+            count, why = self._few, f"the runs agree to within {percent(self._threshold)}"
+        say("\n".join(terminal.labeled(" ", f"Using {count} repetitions, because {why}.")))
+        return count
+
+    def _judge(self, figures: Sequence[Figure], baseline: sweeps.Plan,
+               ran: Sequence[tuple[Variant, sweeps.Plan | None, str]]) -> list[effects.Tornado]:
+        """@param ran each variant with its plan, unless it is refused, and the error of a run that failed"""
+        finished = {own.name: plan for own, plan, error in ran if plan and not error}
+        bases, *others = readings.of_plans([baseline, *finished.values()], figures)
+        read = dict(zip(finished, others))
+        tornadoes = []
+        for place, (figure, base) in enumerate(zip(figures, bases)):
+            if math.isnan(base.value):
+                continue
+            least = effects.smallest_change(figure, base.value, self._threshold)
+            tornadoes.append(effects.rank(figure, base, least, [
+                effects.judge(own, base, read[own.name][place], least, figure.unit != "1") if own.name in read else
+                Effect(own, effects.FAILED if plan else effects.REFUSED, note=error or own.refusal)
+                for own, plan, error in ran]))
+        if not tornadoes or tornadoes[0].figure is not figures[0]:
+            raise ValueError(f"figure: expected a figure that the baseline has in its runs, got '{figures[0].label}'")
+        return tornadoes
+
+    def _conclude(self, findings: Findings, trust: Trust, out: Path) -> Sensitivity:
+        baseline, main = Result(out / files.BASELINE), findings.main
+        files.write(out, findings, self._baseline.name, self._baseline.to_yaml(), trust)
+        measure, tune = ([*findings.names(kind, MATTERS), *findings.elsewhere(kind)] for kind in (COST, SETTING))
+        return Sensitivity(main.figure.label, main.value, measure, findings.names(COST, NEGLIGIBLE), tune,
+                           [own.range.factor.name for own in main.findings if own.verdict == UNCLEAR],
+                           findings.repetitions, files.table_of(findings), baseline, trust,
+                           "\n".join([*findings.lines(), *terminal.trust_lines(trust)]), findings)
+
+
+def _check_entry(text: str, scenario: Scenario) -> str:
+    """Refuses what can be known to be wrong before a run."""
+    try:
+        term = conditions.parse_term(text)
+    except ValueError as error:
+        raise ValueError(f"figure: {error}") from None
+    if term.quantity in readings.NAMING:
+        raise ValueError(f"figure: expected a figure with a numeric value, got '{text}', which is a name")
+    asked = scenario.copy().set("answer", [text])
+    for line in conditions.check(asked) or conditions.warnings_of(asked):
+        raise ValueError(f"figure: {line.partition(': answer: ')[2]}")
+    return term.text
+
+
+def _plan(scenario: Scenario, out: Path, repetitions: int) -> sweeps.Plan:
+    """Each variant is a sweep of one point, so that a run that is there is kept."""
+    scenario = scenario.copy().set("sweep", None).set("sweep.repetitions", repetitions)
+    return sweeps.make_plan(scenario.core, out, objects=scenario.objects)
+
+
+def _make_runs(plans: Sequence[sweeps.Plan], jobs: int | None, progress: Progress | None) -> None:
+    """Runs of another scenario are replaced. Further repetitions of the same one stay. @throws as `make_runs` does"""
+    with contextlib.ExitStack() as locks:
+        waiting = []
+        for plan in plans:
+            locks.enter_context(sweeps.locked(plan.out))
+            try:
+                waiting += sweeps.begin(plan, replace=False)
+            except OtherResults:
+                waiting += sweeps.begin(plan, replace=True)
+        costs = {task: cost for plan in plans for task, cost in plan.costs.items()}
+        sweeps.make_runs(sweeps.Plan(plans[0].out, [], 1, costs), waiting, jobs, progress=progress)
+
+
+def sensitivity(scenario: ScenarioLike, figure: str | Iterable[str] | None = None, *,
+                vary: str | Iterable[str] | Mapping[str, Iterable[Any] | None] | None = None,
+                with_defaults: bool = False, repetitions: int | None = None, threshold: float = THRESHOLD,
+                as_written: bool = False, jobs: int | None = None, out: str | os.PathLike[str] | None = None,
+                devices: Mapping[str, Any] | None = None, progress: bool = False) -> Sensitivity:
+    """Varies each uncertain cost and each main setting in turn, and tells which of them move the scenario's answer.
+
+        study = il.sensitivity("fabric-quickstart", "p95 create latency")
+        print(study.measure, study.need_not_measure)
+        study.plot().savefig("tornado.pdf")
+
+    Each factor is halved and doubled while all others keep their values, so interactions between factors are missed.
+    A variant that is refused, fails or lacks the figure is reported as such, and does not end the study.
+
+    Args:
+        scenario: A `Scenario`, a file, or a dict with the structure of a scenario file. Of a sweep, the first point is
+            used.
+        figure: One or more figures, as in the key `answer`, such as `p95 latency` or `loss`. The first is the main
+            one. Default: the figures of the scenario's answer.
+        vary: The keys to vary instead of the default factors, abbreviated as in `find`. A dict gives each key one or
+            two values, or None for half and double: `{"link.delay": ("1ms", "20ms"), "BatchTimeout": None}`.
+        with_defaults: Whether to vary the default factors in addition to those of `vary`.
+        repetitions: Number of runs per variant. Default: 3 if the baseline's runs agree closely, and otherwise 5, but
+            at least the scenario's `sweep.repetitions`.
+        threshold: The smallest relative change of a figure that matters.
+        as_written: Whether to keep `crypto.execution: real`. By default it becomes `modelled`, which is faster and
+            takes the same simulated time.
+        jobs: Number of parallel processes. Default: one per core.
+        out: Folder for sensitivity.csv, .png and .html, and the runs. A repeated call reuses the finished runs in it.
+        devices: As in `run`.
+        progress: Whether to print the factors and the number of runs, and to show the progress.
+
+    Raises:
+        ValueError: A figure, a key or a value does not fit the scenario.
+        FileExistsError: `out` contains the results of a scenario.
+        SweepError: A run of the unmodified scenario failed.
+    """
+    study = Study(Scenario.of(scenario, devices), [figure] if isinstance(figure, str) else list(figure or ()),
+                  _wishes(vary), with_defaults, repetitions, threshold, as_written)
+    temporary = tempfile.TemporaryDirectory(prefix="iot-ledger-") if out is None else None
+    found = study.run(Path(temporary.name if temporary else out or ""), jobs,
+                      lambda: for_caller() if progress else None,
+                      (lambda line: print(line, flush=True)) if progress else (lambda line: None))
+    found.baseline.temporary_folder = temporary
+    return found
+
+
+def _wishes(vary: str | Iterable[str] | Mapping[str, Any] | None) -> Wishes:
+    if not isinstance(vary, Mapping):
+        return variants.read_wishes([vary] if isinstance(vary, str) else vary or ())
+    return {key: [own if isinstance(own, str) else yaml_text(own) for own in (
+        [] if values is None else values if isinstance(values, Iterable) and not isinstance(values, (str, Mapping))
+        else [values])] for key, values in vary.items()}
