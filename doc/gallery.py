@@ -4,7 +4,7 @@
 """Draws doc/gallery/*.png by running the programs of examples/gallery, and shows what they print.
 
 Run after `./iot-ledger build`: PYTHONPATH=analysis /usr/bin/python3 doc/gallery.py
-The notebook needs python3-nbclient and python3-ipykernel.
+The notebook needs python3-nbclient and python3-ipykernel, and tune_batches.py needs python3-optuna.
 """
 
 import os
