@@ -27,6 +27,7 @@ from .._results.result import Result
 from .._runs import sweeps
 from .._runs.scenario import Scenario, ScenarioLike
 from .._store.folders import OtherResults
+from .._subjects import failures
 from .._trust import trust as trusts
 from .._trust.trust import Trust
 from . import effects, files, readings, tornado_plot, variants, wording
@@ -154,11 +155,12 @@ class Study:
                 failed = {Path(own.task.folder).parents[1]: own.error for own in reversed(error.failures)}
                 if baseline.out in failed:
                     raise
-            trust = trusts.of(sweeps.execute(baseline))  # its runs are there: this makes the report
+            tables = sweeps.execute(baseline)  # its runs are there: this makes the report
             tornadoes = self._judge(figures, baseline, [
                 (own, plans.get(own.name), failed.get(out / files.RUNS / own.name, "")) for own in made])
-            findings = Findings(tornadoes, self._threshold, repetitions, self._point, self._lossless, self._is_modelled)
-            return self._conclude(findings, trust, out)
+            findings = Findings(tornadoes, self._threshold, repetitions, self._point, self._lossless, self._is_modelled,
+                                failures.find(tables).get(1, ""))
+            return self._conclude(findings, trusts.of(tables), out)
 
     def _announce(self, made: Sequence[Variant], say: Callable[[str], None]) -> None:
         count = sum(own.scenario is not None for own in made)

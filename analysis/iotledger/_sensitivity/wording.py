@@ -33,6 +33,7 @@ class Findings:
     point: Mapping[str, str]  # the values of the scenario's swept keys
     lossless: Sequence[str]  # keys of packet loss that are 0, and were not varied
     is_modelled: bool = False  # whether the study has replaced real cryptography
+    broken: str = ""  # what went wrong, if no operation of the baseline succeeded
 
     @property
     def main(self) -> Tornado:
@@ -57,7 +58,8 @@ class Findings:
             elif main.of_kind(kind):
                 said.append(f"The runs cannot tell whether any of the {nouns} moves it." if main.of_kind(kind, UNCLEAR)
                             else f"None of the {nouns} moves it{self._by}.")
-        return [f"The {main.figure.label} is {tell_value(main, main.value)}.", *said]
+        return [*[f"Nothing succeeded in the baseline: {self.broken}."] * bool(self.broken),
+                f"The {main.figure.label} is {tell_value(main, main.value)}.", *said]
 
     @property
     def _by(self) -> str:
