@@ -71,10 +71,10 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             "does not inherit 'question' and 'answer' from a file that it includes.").NotSwept(),
         Structure("answer", Shape::NAMES, "a list of quantities such as [p95 latency, loss]",
             "The metrics to report as the answer to the scenario's question; list the main metric "
-            "first. Name them as in the conditions of the command iot-ledger find, such as p95 "
-            "latency. Default: latency and throughput. If the scenario has faults, or at least 1 % "
-            "of the transactions in a workload round fail, loss and latency are reported by "
-            "default.").Optional().NotSwept(),
+            "first. Use the same metric names as in a condition of 'require' or of the command "
+            "iot-ledger find, such as p95 latency. Default: latency and throughput. The default "
+            "becomes loss (the failure rate) and latency if the scenario has faults, or if at "
+            "least 1 % of the transactions in a workload round fail.").Optional().NotSwept(),
         Own("require", Form::TEXT, "",
             "A condition that every run has to meet, such as p95 latency < 1s and loss < 0.1%. If "
             "a run does not meet the condition, the exit code is 1. The value none removes a "

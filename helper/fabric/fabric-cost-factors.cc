@@ -42,7 +42,7 @@ FabricCostFactors::GetTypeId()
             "the latency of a synchronous disk write on the hosts of peers and orderers");
         add("Endorsement",
             &Factors::endorsement,
-            "the CPU time that peers spend on endorsement, the gateway service, gossip and TLS");
+            "the CPU time that peers spend on endorsement, the gateway service and gossip");
         add("Chaincode", &Factors::chaincode, "the CPU time of chaincode processes");
         add("Ordering", &Factors::ordering, "the CPU time of orderers");
         add("Client", &Factors::client, "the CPU time of Fabric client processes");

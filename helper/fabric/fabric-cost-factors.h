@@ -21,8 +21,8 @@ namespace iotledger
  * @brief Factors by which groups of a Fabric network's costs are multiplied. Internal.
  *
  * A cost profile has one set, which `iot-ledger calibrate --fabric` fits, and a scenario has
- * another. Each factor but the disk's also applies to the cryptography of its group, so a factor of
- * 2 for all groups of a peer equals cores of half the speed.
+ * another. Each factor but the disk's also applies to the signatures of its group, though not to
+ * TLS. Without TLS, a factor of 2 for all groups of a peer equals cores of half the speed.
  */
 struct FabricCostFactors : public Object
 {

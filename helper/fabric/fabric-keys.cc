@@ -336,7 +336,7 @@ DescribeFabric()
         Attribute("fabric.costFactors.ordering", "FabricCostFactors", "Ordering"),
         Attribute("fabric.costFactors.client", "FabricCostFactors", "Client"),
         Own("results.peerLogs", Form::FLAG, "false",
-            "Whether each Fabric peer writes a log to logs/PEER.log in the run's folder. The log "
+            "Whether each Fabric peer writes a log, peer-logs/PEER.log in the results. The log "
             "has the lines of a real peer's log that report the durations of validation, commit, "
             "chaincode execution and gRPC calls.")
             .NotSwept(),
@@ -423,7 +423,7 @@ DescribeFabric()
             "Transactions were lost because the Raft leader changed or failed. The leader had "
             "acknowledged these transactions to clients, but had not yet ordered them.", {
             {"channel", "The channel."},
-            {"count", "Number of messages."}}},
+            {"count", "Number of lost transactions."}}},
         {"commits-resumed",
             "Commits resumed: a block was committed for the first time since the leading orderer "
             "crashed or stopped. If the leader changed for another reason, the event marks the "
@@ -452,9 +452,9 @@ DescribeFabric()
             {"channel", "The channel."},
             {"code", "The TxValidationCode."}}},
         {"guest-invalid",
-            "A transaction of a real program was committed as invalid. The column node names the "
-            "first peer that committed the transaction, and the column detail names the chaincode "
-            "function and the client.", {
+            "A transaction that a real program sent through iot-ledger serve was committed as "
+            "invalid. The column node names the first peer that committed the transaction, and the "
+            "column detail names the chaincode function and the client.", {
             {"channel", "The channel."},
             {"code", "The TxValidationCode."}}},
         {"private-data-late",
@@ -488,8 +488,8 @@ DescribeFabric()
         {"expire", "The client's certificate expired."},
         {"revoke", "The client's certificate was put on its organization's revocation list."},
         {"revoke-refused",
-            "An orderer refused the update that revokes a certificate. The administrator "
-            "retries.", {
+            "An orderer refused the channel configuration update that revokes a certificate. The "
+            "administrator retries.", {
             {"channel", "The channel."},
             {"cause", "The error message."}}},
         {"add-consenter",
@@ -555,11 +555,12 @@ TransactionRow::Describe()
         Column("run", &Row::run, "", "Number of the run."),
         Column("round", &Row::round, "",
             "Label of the round. If the transaction is not part of a workload round, this column "
-            "names the scenario section that defines the sender: platform, devices or "
+            "names the scenario section that defines the sender: platform, devices, traffic or "
             "keyVerification."),
         Column("id", &Row::id, "", "Index of the transaction in its workload round, from 0."),
         Column("client", &Row::client, "", "The client that sent the transaction."),
-        Column("operation", &Row::operation, "", "The operation that the transaction calls."),
+        Column("operation", &Row::operation, "",
+            "The operation (a named chaincode call) that the transaction invokes."),
         Column("kind", &Row::kind, "",
             "Kind of call: write (a transaction that is ordered) or read (a query that one peer "
             "evaluates)."),
@@ -628,8 +629,8 @@ UnconfirmedRow::Describe()
             "forwarding, omitted (dropped by a compromised orderer), configuration changed or, if "
             "none of these applies, not ordered. Empty unless the outcome is lost."),
         Column("orderer", &Row::orderer, "",
-            "The last orderer that handled a lost transaction, if it is known and the transaction "
-            "is in no block."),
+            "The last orderer that handled a lost transaction. Empty if that orderer is unknown, "
+            "or if the transaction is in a block."),
         Column("ordered_block", &Row::orderedBlock, "",
             "Number of the block that contains the transaction, if an orderer has that block but "
             "no peer has the transaction."),
@@ -736,16 +737,17 @@ ConflictRow::Describe()
         "One row per read conflict that was reported to a client. A retried transaction can have "
         "several rows. If a real program sent the transaction through iot-ledger serve, the "
         "conflict is recorded when the first peer commits the block. In a real program's row, the "
-        "column round is guests, and id is the transaction's index in the block. In that row, "
-        "client is the common name in the sender's certificate, and operation is the chaincode "
-        "function.", {
+        "column round contains the word guests, and id is the transaction's index in the block. In "
+        "that row, client is the common name in the sender's certificate, and operation is the "
+        "chaincode function.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("time_s", &Row::time, "s", "When the client was notified of the conflict."),
         Column("round", &Row::round, "", "Round of the transaction, as in transactions.csv."),
         Column("id", &Row::id, "", "Index of the transaction, as in transactions.csv."),
         Column("attempt", &Row::attempt, "", "Number of the attempt, from 1."),
         Column("client", &Row::client, "", "The client that sent the transaction."),
-        Column("operation", &Row::operation, "", "The operation that the transaction calls."),
+        Column("operation", &Row::operation, "",
+            "The operation (a named chaincode call) that the transaction invokes."),
         Column("channel", &Row::channel, "", "Channel of the transaction."),
         Column("block", &Row::block, "", "Number of the block that contains this attempt."),
         Column("code", &Row::code, "",
@@ -790,7 +792,8 @@ DisagreementRow::Describe()
         Column("id", &Row::id, "", "Index of the transaction, as in transactions.csv."),
         Column("attempt", &Row::attempt, "", "Number of the attempt, from 1."),
         Column("client", &Row::client, "", "The client that sent the transaction."),
-        Column("operation", &Row::operation, "", "The operation that the transaction calls."),
+        Column("operation", &Row::operation, "",
+            "The operation (a named chaincode call) that the transaction invokes."),
         Column("code", &Row::code, "",
             "Result code of the attempt, as in transactions.csv. Despite the disagreement, the "
             "code can be VALID if enough other endorsers agreed."),

@@ -79,8 +79,9 @@ KeyExperiment::GetTypeId()
                           MakeUintegerAccessor(&KeyExperiment::m_count),
                           MakeUintegerChecker<uint32_t>(MIN_DEVICES, MAX_DEVICES))
             .AddAttribute("Payload",
-                          "Size of the data sent in each round [B]. Default: 1 MB, as in section "
-                          "5.1 B of Hsu and Lu (WACV workshops 2024).",
+                          "Size of the data that a device sends after it has verified the "
+                          "recipient's public key [B]. Default: 1 MB, as in section 5.1 B of Hsu "
+                          "and Lu (WACV workshops 2024).",
                           UintegerValue(1048576),
                           MakeUintegerAccessor(&KeyExperiment::m_payload),
                           // An MQTT packet holds at most 268,435,455 B (MQTT 3.1.1, 2.2.3).

@@ -56,8 +56,12 @@ DescribeKeyVerification()
         Attribute("keyVerification.protectTopicKey", "SscpRegistry", "ProtectTopicKey")
             .OnlyWith({sscp}),
         Own("keyVerification.verification.type", Form::CHOICE, "broadcast",
-            "Strategy with which a sender verifies its copy of the recipient's public key. Short "
-            "form: `verification: quorum`.")
+            "Strategy with which a sender verifies its copy of the recipient's public key. "
+            "broadcast: the sender asks all devices to compare their copies with its own. quorum: "
+            "the sender asks a random sample of the devices. cached: the sender uses another "
+            "strategy, and caches the result. digest: the sender checks a Merkle proof against a "
+            "root that the broker has signed. ledger: the sender looks up the key's hash on the "
+            "ledger. none: keys are not verified. Short form: `verification: quorum`.")
             .WithChoices({"broadcast", "quorum", "cached", "digest", "ledger", "none"})
             .OrOwn(OWN_VERIFICATIONS.kind),
         OwnParameters("keyVerification.verification.parameters", "the strategy plug-in"),
@@ -71,9 +75,9 @@ DescribeKeyVerification()
             .WithChoices({"broadcast", "quorum", "digest", "ledger"}).OnlyWith({cached})
             .OrOwn(OWN_VERIFICATIONS.kind),
         Structure("keyVerification.pairs", Shape::OWN, "a list of pairs",
-            "List of pairs, each with a sending device and its recipient. Each round uses the next "
-            "pair in the list. With the protocol sscp, each pair is a sender and a topic. Default: "
-            "random pairs."),
+            "List of pairs, each with a sending device and its recipient. Each round (one key "
+            "verification and the data sent after it) uses the next pair in the list. With the "
+            "protocol sscp, each pair is a sender and a topic. Default: random pairs."),
         Structure("keyVerification.topics", Shape::LIST,
             "a list of topics such as [{ name: A, subscribers: [1, 2] }], or count and "
             "subscribersPerTopic",

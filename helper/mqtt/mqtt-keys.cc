@@ -68,9 +68,10 @@ DescribeMqtt()
         Attribute("mqtt.maxPacketSize", "MqttBroker", "MaxPacketSize").InBytes(),
         Own("mqtt.maxKeepAlive", Form::TIME, "",
             "Longest keep-alive interval that the broker allows, in whole seconds (mosquitto's "
-            "max_keepalive). An MQTT 5 client that requests a longer interval, or none, is told to "
-            "use this one. mosquitto 2.0.11 does not limit MQTT 3.1.1 clients, and later releases "
-            "refuse them (mqtt.mosquitto). 0: no limit. Default: 65535 s, for MQTT 5 clients only."),
+            "max_keepalive). If an MQTT 5 client requests a longer interval, or no keep-alive, the "
+            "broker tells it to use this maximum. If an MQTT 3.1.1 client makes such a request, "
+            "mosquitto 2.0.11 accepts the client's value, but later releases refuse the connection "
+            "(see mqtt.mosquitto). 0: no limit. Default: 65535 s, for MQTT 5 clients only."),
         Structure("mqtt.users", Shape::LIST,
             "a list of users such as [{ name: plant, password: secret, nodes: '*' }]",
             "User accounts of all brokers, as in mosquitto's password_file. Without users, the "
@@ -79,11 +80,13 @@ DescribeMqtt()
             "User name. If it contains {node}, each node in mqtt.users[].nodes gets its own "
             "account, with {node} replaced by the node's name.").Required(),
         Own("mqtt.users[].password", Form::TEXT, "",
-            "Password, which can contain {node} if the name does. The results include a copy of "
-            "the scenario, so do not use a real password.").Required(),
+            "The user's password. If the user name contains the placeholder {node}, the password "
+            "can contain it too. The results include a copy of the scenario, so do not use a real "
+            "password.").Required(),
         Structure("mqtt.users[].nodes", Shape::NODES, globs,
-            "Nodes whose simulated clients log in as this user. For a bridge, name its broker, "
-            "such as broker1. If several entries select a node, the last one applies.").Optional(),
+            "Nodes whose simulated clients log in as this user. To make a bridge log in as this "
+            "user, list the bridged broker, such as broker1. If several entries select a node, the "
+            "last one applies.").Optional(),
         Structure("mqtt.credentials", Shape::LIST,
             "a list of credentials such as [{ nodes: publisher1, password: outdated }]",
             "Overrides the user name or password that some simulated clients send, without "

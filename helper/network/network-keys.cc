@@ -92,9 +92,10 @@ DescribeNetwork()
             "NAT drops a TCP connection that has carried no packet for this long. Default, or 0: "
             "there is no NAT."),
         Own("network.link.natAction", Form::CHOICE, "",
-            "What the NAT does with a connection after natTimeout. drop (the default): it discards "
-            "all packets silently. reject: it also answers the node's next packet with a TCP "
-            "reset. reset: it also sends a reset to both ends when the timeout expires.")
+            "What the NAT does with a connection that has been idle for natTimeout. drop (the "
+            "default): the NAT silently discards all further packets. reject: like drop, but the "
+            "NAT answers the node's next packet with a TCP reset. reset: like reject, but the NAT "
+            "also sends a reset to both ends as soon as the timeout expires.")
             .WithChoices({"drop", "reject", "reset"}),
         Attribute("network.link.queue", "NetworkTopology", "LinkQueue"),
         Attribute("network.trunk.rate", "NetworkTopology", "TrunkRate"),
@@ -140,12 +141,13 @@ DescribeNetwork()
             "Idle timeout of a NAT between each of the selected nodes and the network, as in "
             "network.link.natTimeout. 0: there is no NAT."),
         Own("network.links[].natAction", Form::CHOICE, "",
-            "What the NAT of the selected nodes does after natTimeout, as in "
-            "network.link.natAction.").WithChoices({"drop", "reject", "reset"}),
+            "What the NAT of the selected nodes does with a connection that has been idle for "
+            "natTimeout, as in network.link.natAction.").WithChoices({"drop", "reject", "reset"}),
         Own("network.links[].fidelity", Form::CHOICE, "",
             "Level of detail of the network simulation for the selected nodes; it overrides "
-            "network.fidelity. A connection is simulated packet by packet only if both of its ends "
-            "are set to packet.")
+            "network.fidelity. A connection is simulated packet by packet only if the nodes at "
+            "both of its ends have the value packet. Otherwise, each of its messages is simulated "
+            "as one transfer.")
             .WithChoices({"packet", "message"}),
         Own("crypto.profile", Form::TEXT, "x86-server",
             "Crypto profile of all hosts that do not set their own: the name of a bundled profile, "
@@ -191,23 +193,27 @@ DescribeNetwork()
             "the number of cores times the power per busy core in the host's crypto profile."),
         Own("hosts.*.power.sleep", Form::TEXT, "",
             "Power that the host draws in deep sleep, such as 33uW. Default: the value in the "
-            "host's profile, or else the idle power."),
+            "host's crypto profile (hosts.*.profile), or the idle power if the profile has no such "
+            "value."),
         Own("hosts.*.wakeTime", Form::TIME, "",
-            "Time that the host needs to boot from deep sleep, without joining the network. "
-            "Default: the value in the host's profile, or else 0."),
+            "Time that the host needs to boot from deep sleep, excluding the time to join the "
+            "network. Default: the value in the host's crypto profile (hosts.*.profile), or 0 if "
+            "the profile has no such value."),
         Structure("hosts.*.battery", Shape::MAP, "a capacity such as 2400mAh, or a map",
-            "The host's battery, whose life the results then give. A capacity alone stands for a "
-            "map with that capacity. The host needs power figures. An empty battery does not stop "
-            "the host.").Optional().OrSingle(Form::TEXT),
+            "The host's battery. If a host has a battery, the results include its battery life. "
+            "The host's power consumption must be known, from hosts.*.profile or hosts.*.power. "
+            "The short form `battery: 2400mAh` sets only the capacity. An empty battery does not "
+            "stop the host.").Optional().OrSingle(Form::TEXT),
         Own("hosts.*.battery.capacity", Form::TEXT, "",
-            "Nominal capacity, as a charge such as 2400mAh (units mAh and Ah) or as an energy such "
-            "as 8.6Wh (units mWh, Wh, kWh, J and kJ).").MayStandAlone(),
+            "Nominal capacity of the battery, as a charge such as 2400mAh (units mAh and Ah) or as "
+            "an energy such as 8.6Wh (units mWh, Wh, kWh, J and kJ).").MayStandAlone(),
         Own("hosts.*.battery.voltage", Form::TEXT, "",
-            "Nominal voltage, which converts a charge to energy. Default: 3.6V, that of a lithium "
-            "thionyl chloride cell."),
+            "Nominal voltage of the battery, which is used to convert a capacity in mAh or Ah to "
+            "energy. Default: 3.6V, the voltage of a lithium thionyl chloride cell."),
         Own("hosts.*.battery.usable", Form::NUMBER, "1",
-            "Share of the nominal capacity that the host can use, such as 80%. Lower it to allow "
-            "for a regulator's losses, for cold, or for a high cut-off voltage."),
+            "Share of the battery's nominal capacity that the host can use, such as 80%. Lower the "
+            "share to allow for a voltage regulator's losses, for low temperatures, or for a high "
+            "cut-off voltage."),
         Own("hosts.*.battery.selfDischarge", Form::NUMBER, "0",
             "Share of the nominal capacity that the battery loses per year without any load, such "
             "as 1%."),
@@ -215,8 +221,8 @@ DescribeNetwork()
             "Constant background load of the host. This load is added to the resource usage "
             "reported in resources.csv, and has no effect on the simulation.").Optional(),
         Own("hosts.*.background.memory", Form::SIZE, "",
-            "Baseline memory use of the operating system and the newly started programs. Default: "
-            "0."),
+            "Baseline memory use of the host: the memory of its operating system, and of its "
+            "software just after startup. Default: 0."),
         Own("hosts.*.background.sending", Form::RATE, "",
             "Data rate at which the host sends metrics and logs. Default: 0."),
         Own("hosts.*.background.writing", Form::RATE, "",
@@ -244,7 +250,8 @@ DescribeNetwork()
         {"link-down", "The node's link went down."},
         {"link-down-ended", "The node's link is up again."},
         {"partition",
-            "A network partition cut the node, and the nodes on its side, off from other nodes."},
+            "A network partition began. It separates the node, and all nodes on the same side, "
+            "from the nodes on the other side."},
         {"partition-ended", "The network partition that had cut the node off ended."},
         {"degrade", "The node's link, or its site's links, became slower or lossier."},
         {"degrade-ended", "A degradation of the node's link, or of its site's links, ended."},

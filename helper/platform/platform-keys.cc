@@ -40,7 +40,8 @@ DescribePlatform()
             "services) registers for this long, the applications start without waiting for the "
             "remaining providers. The timeout also applies to enrollment with the certificate "
             "authorities. If enrollment makes no progress for this long, the applications send no "
-            "requests at all, unless all unenrolled nodes have crashed.")
+            "requests at all. As an exception, startup continues if all the nodes that have not "
+            "enrolled have crashed.")
             .AtLeast(MilliSeconds(1)),
         Own("platform.enroll", Form::FLAG, "true",
             "Whether devices and applications first enroll with their organization's certificate "

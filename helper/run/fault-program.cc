@@ -70,7 +70,7 @@ DescribeFaultSchedule()
             "ledger, when the chaincode can first be invoked (as for faults[].at). For example, "
             "the short form `faultSchedule: plant:storm` runs the function storm in plant.py.")
             .OrOwn(OWN_FAULT_SCHEDULES.kind),
-        OwnParameters("faultSchedule.parameters", "the program in faultSchedule.program"),
+        OwnParameters("faultSchedule.parameters", "the plug-in in faultSchedule.program"),
     };
     return section;
 }

@@ -112,18 +112,21 @@ ResourceRow::Describe()
             "Memory in use at time_s: public keys, ledger, world state, queued messages and "
             "connection buffers."),
         Column("process_cpu_s", &Row::process, "s",
-            "CPU time of the node's own processes. Empty if the node has no process of its own."),
+            "CPU time that this node's processes used, excluding other nodes on the same host. "
+            "Empty if the node is not simulated as separate processes on its host."),
         Column("idle_j", &Row::idle, "J",
-            "Energy that the host consumes at its idle power, even while the node's program is "
-            "down, but not in deep sleep or while it boots. Empty if the idle power is unknown."),
+            "Energy that the host consumes at its idle power. The host draws this power even while "
+            "the node's software is down, for example after a crash. Time spent in deep sleep or "
+            "booting is excluded. Empty if the idle power is unknown."),
         Column("busy_j", &Row::busy, "J",
             "Energy that busy cores consume in addition to idle_j. On a shared host, busy_j and "
             "idle_j are divided equally among the nodes. Empty if the power of a busy core is "
             "unknown."),
         Column("radio_j", &Row::radio, "J",
             "Energy that the radio consumed, computed from the link profile. Without a link "
-            "profile, the value is computed from the energy per byte in the host's profile, and "
-            "excludes listening. Empty if neither profile gives the radio's energy."),
+            "profile, the value is computed from the energy per byte in the host's crypto profile, "
+            "and excludes listening. Empty if neither profile gives the radio's energy. For a "
+            "station of a Wi-Fi cell, the value is instead computed from wifi.*.power."),
         Column("energy_j", &Row::energy, "J",
             "Sum of idle_j, busy_j, radio_j, sleep_j and wake_j. Empty unless idle_j and busy_j "
             "are known."),
@@ -147,46 +150,66 @@ BatteryRow::Describe()
     using Row = BatteryRow;
     // clang-format off
     static const auto table = DescribeTable("battery", ResultTable::Join::APPEND,
-        "One row per battery (hosts.*.battery), with its life and the mean power from which the "
-        "life is extrapolated.", {
+        "One row per battery (hosts.*.battery), with the battery life and the mean power from "
+        "which it is extrapolated. The power is averaged over a measurement period, which excludes "
+        "the startup of most nodes.", {
         Column("run", &Row::run, "", "Number of the run."),
-        Column("host", &Row::host, "", "Name of the entry of hosts that has the battery."),
+        Column("host", &Row::host, "",
+            "Name of the host that has the battery, as given under the scenario key hosts."),
         Column("node", &Row::node, "",
-            "The node that the battery supplies, or the machine if several nodes share it."),
+            "The node that the battery supplies, or the name of the machine if several nodes share "
+            "one machine."),
         Column("life_d", &Row::life, "d",
-            "Battery life in days: usable_j divided by power_w. Empty if less than one cycle was "
-            "measured, or if the power is 0."),
+            "Battery life in days: usable_j divided by power_w. Empty if the measurement covered "
+            "less than one cycle of the node's traffic (see the column cycles), or if the power is "
+            "0."),
         Column("capacity_j", &Row::capacity, "J", "Nominal energy of the battery."),
         Column("voltage_v", &Row::voltage, "V",
             "Voltage at which the capacity was converted to energy. Empty if the scenario gives "
             "the capacity as an energy."),
         Column("usable_j", &Row::usable, "J", "The usable share of capacity_j."),
         Column("power_w", &Row::power, "W",
-            "Mean power during the measurement: the sum of the next six columns."),
-        Column("idle_w", &Row::idle, "W", "Contribution of the host's idle power while awake."),
-        Column("busy_w", &Row::busy, "W", "Contribution of busy cores."),
+            "Mean power during the measurement: the sum of idle_w, busy_w, radio_w, sleep_w, "
+            "wake_w and self_discharge_w."),
+        Column("idle_w", &Row::idle, "W",
+            "Part of the mean power (power_w) that is due to the host's idle power while it is "
+            "awake."),
+        Column("busy_w", &Row::busy, "W",
+            "Part of the mean power (power_w) that is due to busy CPU cores."),
         Column("radio_w", &Row::radio, "W",
-            "Contribution of the radio. Empty if no profile gives the radio's energy."),
+            "Part of the mean power (power_w) that is due to the radio. Empty if no profile gives "
+            "the radio's energy."),
         Column("sleep_w", &Row::sleep, "W",
-            "Contribution of the board's sleep power. Empty if the board never slept."),
+            "Part of the mean power (power_w) that the host draws in deep sleep. Empty if the host "
+            "never slept."),
         Column("wake_w", &Row::wake, "W",
-            "Contribution of the board's wake-ups. Empty if the board never slept."),
-        Column("self_discharge_w", &Row::selfDischarge, "W", "Self-discharge of the battery."),
+            "Part of the mean power (power_w) that is due to booting from deep sleep. Empty if the "
+            "host never slept."),
+        Column("self_discharge_w", &Row::selfDischarge, "W",
+            "Part of the mean power (power_w) that is due to the battery's self-discharge."),
         Column("startup_j", &Row::startup, "J",
-            "Energy used before the measurement, as for the first connection and the warm-up. The "
-            "life does not include it."),
-        Column("begin_s", &Row::begin, "s", "Start of the measurement."),
-        Column("measured_s", &Row::measured, "s", "Duration of the measurement."),
+            "Energy used before the measurement began, for example for the first connection and "
+            "during the warm-up. The battery life (life_d) does not take this energy into "
+            "account."),
+        Column("begin_s", &Row::begin, "s",
+            "Start of the measurement period, over which the power is averaged."),
+        Column("measured_s", &Row::measured, "s",
+            "Duration of the measurement period, over which the power is averaged."),
         Column("pattern", &Row::pattern, "",
-            "How the node's work repeats: periodic (whole cycles were measured), irregular (with "
-            "jitter, or cut short), random (Poisson arrivals or bursts) or program (a device that "
-            "runs your own). Empty if the scenario does not tell."),
+            "Traffic pattern of the node: periodic (the measurement covers a whole number of "
+            "cycles), irregular (periodic, but with jitter or with a measurement that ended "
+            "early), random (Poisson arrivals or bursts) or program (a device that runs your own "
+            "program). Empty if the pattern is unknown, as for a subscriber or for recorded "
+            "arrivals."),
         Column("cycles", &Row::cycles, "",
-            "Number of cycles in measured_s. A cycle is a node's interval, times its batch, or a "
-            "burst with its pause. Empty if the scenario does not tell."),
+            "Number of cycles of the node's traffic during the measurement (measured_s). A cycle "
+            "is the interval between the node's messages, multiplied by its batch size. With "
+            "arrivals in bursts, a cycle is one burst and one pause. Empty if the length of a "
+            "cycle is unknown, as for a subscriber or a device program."),
         Column("keep_alives", &Row::keepAlives, "",
-            "Number of MQTT keep-alive intervals in measured_s. Empty if the node sends no pings, "
-            "or the same number in every cycle."),
+            "Number of MQTT keep-alive intervals in measured_s. Empty if the node sends no "
+            "keep-alive pings, or if it sends the same number of pings in every cycle of its "
+            "traffic."),
     });
     // clang-format on
     return table;
@@ -208,12 +231,13 @@ LoadRow::Describe()
             "The resource: cpu (all cores of a host, averaged), thread (a program's busiest thread "
             "on a multicore host), disk, sending or receiving (the directions of a node's link), "
             "trunk (one direction of a link between switches), inbox (packets that a broker has "
-            "not read yet), throttle (packets that mqtt.rateLimit delays) "
-            "or outbox (QoS 1 and 2 messages queued at a broker because a connected "
-            "client's in-flight window is full). CouchDB adds two kinds: couchdb (the share of a "
-            "host's cores that CouchDB uses) and commit (a peer's pipeline that validates and "
-            "commits one block at a time). A Wi-Fi cell adds the kind channel: the time in which "
-            "any of its members has a packet to send. Its role and node are the cell's name."),
+            "not read yet), throttle (packets that mqtt.rateLimit delays) or outbox (QoS 1 and 2 "
+            "messages queued at a broker because a connected client's in-flight window is full). "
+            "CouchDB adds two kinds: couchdb (the share of a host's cores that CouchDB uses) and "
+            "commit (a peer's pipeline that validates and commits one block at a time). A Wi-Fi "
+            "cell adds the kind channel: the share of time in which the access point or any "
+            "station has a packet to send. For this kind, the columns role and node contain the "
+            "cell's name."),
         Column("role", &Row::role, "", "Role of the nodes."),
         Column("node", &Row::node, "",
             "The node of this role with the highest utilization during the sampling interval. "
@@ -225,8 +249,8 @@ LoadRow::Describe()
         Column("wait_s", &Row::wait, "s",
             "Queueing delay at the node named in the column queue. For a core, disk or link, the "
             "delay is how long a new task or packet would have to wait, even if that wait extends "
-            "past the end of the run. For a broker's message queues (the kinds inbox and outbox), "
-            "the delay is the age of the oldest message."),
+            "past the end of the run. For a broker's message queues (the kinds inbox, throttle and "
+            "outbox), the delay is the age of the oldest message."),
     });
     // clang-format on
     return table;

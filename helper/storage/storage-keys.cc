@@ -76,8 +76,9 @@ DescribeQueue()
             "Number of brokers of a Kafka-like message queue, named queue1, queue2 … The cluster's "
             "controller runs on an additional node, named queue-controller.").UpTo(1000),
         Own("storage.queue.partitions", Form::COUNT, "1",
-            "Number of partitions of each topic of the message queue, which has one topic per "
-            "service (Kafka 3.9, num.partitions).")
+            "Number of partitions of each topic of the message queue, as with num.partitions in "
+            "Kafka 3.9. The queue has one topic for each service whose request data is stored in "
+            "it (platform.applications[].data).")
             .UpTo(1000),
         Own("storage.queue.replicas", Form::COUNT, "1",
             "Replication factor: the number of brokers that store each partition (Kafka 3.9, "
@@ -151,7 +152,8 @@ DescribeStreaming()
         Attribute("storage.streaming.startBuffer", "StreamViewer", "StartBuffer"),
         Attribute("storage.streaming.resumeBuffer", "StreamViewer", "ResumeBuffer"),
         Own("storage.streaming.watchTime", Form::TIME, "30s",
-            "How long a viewer watches, measured from when it receives its token.")
+            "How long a viewer watches a video stream, measured from when the viewer receives its "
+            "access token.")
             .AtLeast(MilliSeconds(1)),
     };
     section.faults = {

@@ -58,17 +58,19 @@ AnchorRow::Describe()
     using Row = AnchorRow;
     // clang-format off
     static const auto table = DescribeTable("anchors", ResultTable::Join::APPEND,
-        "One row per reading that a subscriber should anchor on the ledger (see "
-        "traffic.subscribers[].anchorEvery), whether or not the reading arrived. A timestamp is "
-        "empty if the reading did not reach that stage.", {
+        "One row per reading (a publisher's message) that a subscriber should anchor, which means "
+        "to record it in a ledger transaction (see traffic.subscribers[].anchorEvery). A reading "
+        "has a row even if it never reached the subscriber. A timestamp is empty if the reading "
+        "did not reach that stage.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("publisher", &Row::publisher, "", "The node that published the reading."),
         Column("reading", &Row::reading, "",
             "Sequence number of the reading at its publisher, from 0."),
         Column("topic", &Row::topic, "", "Topic of the reading."),
         Column("subscriber", &Row::subscriber, "",
-            "The subscriber that should anchor the reading, or the filter of a shared subscription "
-            "if no member received the reading."),
+            "The subscriber that should record the reading on the ledger. If no member of a shared "
+            "subscription received the reading, the cell contains the subscription's topic "
+            "filter."),
         Column("sent_s", &Row::sent, "s", "When the reading was published, as in telemetry.csv."),
         Column("arrived_s", &Row::arrived, "s", "When the reading first reached the broker."),
         Column("forwarded_s", &Row::forwarded, "s",
@@ -83,17 +85,19 @@ AnchorRow::Describe()
         Column("latency_s", &Row::latency, "s",
             "Time from sent_s to committed_s. Empty unless the outcome is ok."),
         Column("outcome", &Row::outcome, "",
-            "What happened to the reading: ok (committed as valid), lost (in MQTT), unsubmitted (it "
-            "arrived after traffic.patience had ended the anchoring), failed (the subscriber got an "
-            "error, and no peer has the transaction), invalid (committed as invalid), unconfirmed "
-            "(committed as valid, but the subscriber got an error) or in-flight (still pending in "
-            "MQTT or at the ledger at the end of the run)."),
+            "What happened to the reading: ok (committed as valid), lost (in MQTT), unsubmitted "
+            "(it arrived after the timeout traffic.patience had expired, so the subscriber "
+            "submitted no transaction), failed (the subscriber got an error, and no peer has the "
+            "transaction), invalid (committed as invalid), unconfirmed (committed as valid, but "
+            "the subscriber got an error) or in-flight (still pending in MQTT or at the ledger at "
+            "the end of the run)."),
         Column("cause", &Row::cause, "",
             "For a reading that did not arrive, the cause as in balance.csv. For the outcomes failed "
             "and unconfirmed, the gRPC status. For the outcome invalid, the validation code."),
         Column("transaction", &Row::transaction, "",
-            "The column id of the transaction in transactions.csv, where its round is traffic. "
-            "Empty if the reading was not submitted."),
+            "Index of the reading's transaction. The transaction's row in transactions.csv has "
+            "this value in the column id, and the word traffic in the column round. Empty if the "
+            "reading was not submitted."),
     });
     // clang-format on
     return table;

@@ -24,14 +24,16 @@ DescribeTraffic()
         Own("traffic.duration", Form::TIME, "3600s", "How long the publishers send messages.")
             .AtLeast(NanoSeconds(1)),
         Own("traffic.startSpread", Form::TIME, "1s",
-            "Each publisher connects at a random time, drawn uniformly between 0 and this value. "
-            "A sleeping publisher connects only when it has messages."),
+            "Each publisher connects at a random time, drawn uniformly between 0 and this value. A "
+            "publisher that sleeps between messages (traffic.publishers[].sleep) instead connects "
+            "only when it has messages to send."),
         Own("traffic.patience", Form::TIME, "300s",
             "Inactivity timeout at the start and at the end of the run. At the start, the clients "
-            "connect within traffic.startSpread. If some are then still missing and none connects "
-            "for this long, publishing starts without them. After publishing has ended, the run "
-            "waits for the remaining messages, and ends if none arrives for this long. When you "
-            "choose this timeout, allow for a client's reconnect delay, which can reach "
+            "connect within traffic.startSpread. After that, the run waits for any clients that "
+            "have not connected yet. If no further client connects for this long, publishing "
+            "starts without the missing ones. After publishing has ended, the run waits for the "
+            "remaining messages, and ends if none arrives for this long. When you choose this "
+            "timeout, allow for a client's reconnect delay, which can reach "
             "mqtt.maxReconnectDelay.").AtLeast(MilliSeconds(1)),
         Structure("traffic.subscribers", Shape::GROUPS, "a group of nodes, or a list of them",
             "A group of subscribers, or a list of groups. The nodes are named subscriber1, "
@@ -44,19 +46,22 @@ DescribeTraffic()
             "Topic filters to which each node of the group subscribes. Default: all topics."),
         Attribute("traffic.subscribers[].qos", "TelemetryPublisher", "Qos"),
         Own("traffic.subscribers[].anchorEvery", Form::COUNT, "",
-            "Makes each node of the group a Fabric client that submits one in this many readings of "
-            "each publisher to the ledger. The scenario needs a fabric section, and publishing "
-            "starts when the chaincode can be invoked. Default: the group does not use the ledger."),
+            "With the value n, each subscriber of the group is also a Fabric client, and anchors "
+            "every nth reading (message) of each publisher: it submits a transaction that records "
+            "the reading on the ledger. The scenario needs a fabric section, and publishing starts "
+            "when the chaincode can be invoked. Default: the group does not use the ledger."),
         Own("traffic.subscribers[].organization", Form::TEXT, "",
-            "With anchorEvery: the organization that issues the nodes' identities. The nodes use "
-            "its first channel, and its peers as their gateways. Default: the nodes are assigned "
-            "round-robin to all organizations."),
+            "For subscribers that record messages on the ledger (see anchorEvery): the "
+            "organization that issues their Fabric identities. The subscribers use that "
+            "organization's first channel, and use its peers as their gateways. Default: the nodes "
+            "are assigned round-robin to all organizations."),
         Own("traffic.subscribers[].operation", Form::TEXT, "",
-            "With anchorEvery: the entry of workload.operations that anchors a reading. Its "
-            "arguments can contain ${argument:publisher}, ${argument:reading} (the sequence number), "
-            "${argument:topic}, ${argument:payload} and ${argument:digest} (the payload's SHA-256 in "
-            "hexadecimal). Default: the digest is stored under a new key, with CreateAsset of "
-            "asset-transfer-basic or Put of key-value."),
+            "For subscribers that record messages on the ledger (see anchorEvery): the entry of "
+            "workload.operations that they invoke for each such message. The operation's arguments "
+            "can contain ${argument:publisher}, ${argument:reading} (the message's sequence "
+            "number), ${argument:topic}, ${argument:payload} and ${argument:digest} (the payload's "
+            "SHA-256 in hexadecimal). Default: the digest is stored under a new key, with "
+            "CreateAsset of asset-transfer-basic or Put of key-value."),
         Structure("traffic.publishers", Shape::GROUPS, "a group of nodes, or a list of them",
             "A group of publishers, or a list of groups. The nodes are named publisher1, "
             "publisher2 …"),

@@ -22,61 +22,67 @@ DescribeWifi()
     section.keys = {
         Structure("wifi", Shape::NAMED, "a map of cells by name",
             "Wi-Fi cells. The stations of a cell share one radio channel with their access point. "
-            "ns-3's Wi-Fi model simulates every frame, whatever network.fidelity says."),
+            "ns-3's Wi-Fi model simulates every frame of a cell, regardless of network.fidelity."),
         Structure("wifi.*.nodes", Shape::NODES, globs,
             "Nodes that are stations of the cell, given as names, wildcard patterns or roles. The "
-            "cell replaces their links: network.link and network.links do not apply to them. A "
-            "node that matches several cells belongs to the first of them.").Required(),
+            "cell replaces these nodes' links, so network.link and network.links do not apply to "
+            "them, except for the NAT settings. A node that matches several cells belongs to the "
+            "first of them.").Required(),
         Own("wifi.*.enabled", Form::FLAG, "true",
-            "false: the cell does not exist, and its nodes keep their own links. Sweep this key to "
-            "compare the two."),
+            "Whether the Wi-Fi cell is simulated. If false, each of its nodes keeps its own link "
+            "(network.link). Sweep this key to compare a shared channel with separate links."),
         Own("wifi.*.standard", Form::CHOICE, "802.11g",
-            "Wi-Fi standard. 802.11a uses 5 GHz, the others use 2.4 GHz. 802.11n has one spatial "
-            "stream, 20 MHz and no frame aggregation.")
+            "Wi-Fi standard. 802.11a uses 5 GHz, the others use 2.4 GHz. 802.11n is simulated with "
+            "one spatial stream and a channel width of 20 MHz, without frame aggregation.")
             .WithChoices({"802.11a", "802.11b", "802.11g", "802.11n"}),
         Own("wifi.*.rate", Form::RATE, "",
             "PHY rate of all data frames, which must be one of the standard's rates, such as "
             "54Mbps. Default: each sender uses the highest rate that its signal-to-noise ratio "
             "allows."),
         Own("wifi.*.rtsCts", Form::FLAG, "false",
-            "Whether an RTS/CTS exchange precedes every data frame. This helps if stations cannot "
-            "hear each other."),
+            "Whether an RTS/CTS exchange precedes every data frame. The exchange reduces "
+            "collisions between stations that cannot hear each other (hidden nodes)."),
         Own("wifi.*.channel", Form::COUNT, "",
-            "Channel number. Cells with the same number share the channel as far as they are in "
-            "range of each other; different numbers never interfere. Default: the cell has a "
-            "channel to itself.").UpTo(255),
-        Own("wifi.*.x", Form::NUMBER, "0", "Position of the access point: x [m]."),
-        Own("wifi.*.y", Form::NUMBER, "0", "Position of the access point: y [m]."),
+            "Wi-Fi channel number. Cells with the same number share the channel if they are in "
+            "range of each other. Cells with different numbers never interfere. Default: the cell "
+            "has a channel to itself.").UpTo(255),
+        Own("wifi.*.x", Form::NUMBER, "0", "The x coordinate of the access point [m]."),
+        Own("wifi.*.y", Form::NUMBER, "0", "The y coordinate of the access point [m]."),
         Own("wifi.*.radius", Form::NUMBER, "10",
-            "Maximum distance from the access point of the stations that wifi.*.positions does not "
-            "place [m]."),
+            "Maximum distance between a station and the access point [m]. The radius applies only "
+            "to stations that have no entry in wifi.*.positions."),
         Own("wifi.*.layout", Form::CHOICE, "disc",
-            "Arrangement of those stations: evenly over a disc, or on a ring with the given "
-            "radius.").WithChoices({"disc", "ring"}),
+            "How the stations that have no entry in wifi.*.positions are placed around the access "
+            "point: evenly over a disc, or on a ring. wifi.*.radius sets the radius of the disc or "
+            "ring.").WithChoices({"disc", "ring"}),
         Structure("wifi.*.positions", Shape::LIST,
             "a list of positions such as [{ nodes: publisher1, x: 30, y: -5 }]",
             "Positions of selected stations. Later entries override earlier ones.").Optional(),
         Structure("wifi.*.positions[].nodes", Shape::NODES, globs,
             "Stations at this position, given as names, wildcard patterns or roles.").Required(),
         Own("wifi.*.positions[].x", Form::NUMBER, "0",
-            "Position of the stations, in the same coordinates as the access point: x [m]."),
+            "The x coordinate of the selected stations, in the same coordinate system as the "
+            "access point [m]."),
         Own("wifi.*.positions[].y", Form::NUMBER, "0",
-            "Position of the stations, in the same coordinates as the access point: y [m]."),
+            "The y coordinate of the selected stations, in the same coordinate system as the "
+            "access point [m]."),
         Own("wifi.*.txPower", Form::NUMBER, "16",
             "Transmit power of the access point and the stations, from -30 to 40 [dBm]. Default: "
             "that of ns-3."),
         Own("wifi.*.pathLossExponent", Form::NUMBER, "3",
-            "Exponent of the log-distance path loss, from 1 to 10. Free space has 2. Default: that "
-            "of ns-3."),
+            "Exponent of the log-distance path loss model, from 1 to 10. In free space, the "
+            "exponent is 2. Default: that of ns-3."),
         Own("wifi.*.delay", Form::TIME, "0s",
-            "One-way delay of the wire between the access point and the network's switch."),
+            "One-way delay of the wired link between the access point and the network's switch."),
         Own("wifi.*.queue", Form::COUNT, "500",
-            "Queue length of the access point and of each background station [packets]. Packets "
-            "that do not fit are dropped. Default: that of ns-3."),
+            "Queue length of the access point and of each station that generates background "
+            "traffic (wifi.*.background.stations) [packets]. Packets that do not fit are dropped. "
+            "Default: that of ns-3."),
         Own("wifi.*.background.stations", Form::COUNT, "0",
-            "Number of further stations that only load the channel. They send datagrams to the "
-            "access point, beginning when all stations on the channel have had their turn to "
-            "associate.").FromZero().UpTo(1000),
+            "Number of additional stations that only generate background traffic, by sending "
+            "datagrams to the access point. The stations on a channel associate one after another, "
+            "and the background traffic starts after the last scheduled "
+            "association.").FromZero().UpTo(1000),
         Own("wifi.*.background.rate", Form::RATE, "",
             "Mean data rate that each background station offers, with Poisson arrivals. Default: "
             "the stations are saturated, which means that they always have a packet to send.")
@@ -86,31 +92,38 @@ DescribeWifi()
             .OnlyWith({{"background.stations", "0", true}}),
         Own("wifi.*.powerSave", Form::FLAG, "false",
             "Whether the stations use power save. A station then dozes between beacons, and the "
-            "access point holds packets for it until the next beacon that it receives."),
+            "access point buffers the station's packets until the station next wakes for a "
+            "beacon."),
         Own("wifi.*.dtim", Form::COUNT, "1",
-            "DTIM period: a dozing station receives every nth beacon. Beacons are 102.4 ms apart.")
+            "DTIM period: with the value n, a station in power save wakes for every nth beacon. "
+            "Beacons are 102.4 ms apart.")
             .UpTo(100).OnlyWith({{"powerSave", "true"}}),
         Own("wifi.*.sleepAfter", Form::TIME, "50ms",
-            "Idle time after which a station dozes. Default: that of the link profile "
+            "Idle time after which a station in power save (wifi.*.powerSave) starts to doze. "
+            "Default: that of the link profile "
             "wifi-power-save.").AtLeast(MilliSeconds(1)).OnlyWith({{"powerSave", "true"}}),
         Own("wifi.*.beaconTime", Form::TIME, "5ms",
-            "Time for which a dozing station draws wifi.*.power.listen to receive a beacon. "
-            "Default: this gives about the energy of the link profile wifi-power-save.")
+            "How long a station in power save stays awake to receive a beacon. During this time, "
+            "its radio draws the power wifi.*.power.listen. Default: a time that gives about the "
+            "same energy consumption as the link profile wifi-power-save.")
             .OnlyWith({{"powerSave", "true"}}),
         Own("wifi.*.joinTime", Form::TIME, "1556ms",
             "Time that a station needs to join the network after its board wakes from deep sleep. "
-            "No frames are simulated for it. Default: that of the link profile wifi."),
+            "The frames that a station exchanges to join are not simulated. Default: that of the "
+            "link profile wifi."),
         Own("wifi.*.power.join", Form::TEXT, "327mW",
             "Mean power that a station's radio draws during wifi.*.joinTime, in addition to the "
-            "idle power of its host. A value below wifi.*.power.listen counts as that power. "
-            "Default: that of the link profile wifi."),
+            "idle power of its host. If the value is lower than wifi.*.power.listen, the radio "
+            "draws wifi.*.power.listen instead. Default: that of the link profile wifi."),
         Own("wifi.*.power.transmit", Form::TEXT, "495mW",
             "Power that a station's radio draws while it transmits, in addition to the idle power "
-            "of its host. Default: an ESP32 (180 mA less 30 mA at 3.3 V; ESP32 Series Datasheet "
-            "v5.3, tables 4-2 and 5-4)."),
+            "of its host. Default: the power of an ESP32 at 3.3 V, which draws 180 mA while it "
+            "transmits, minus its idle current of 30 mA (ESP32 Series Datasheet v5.3, tables 4-2 "
+            "and 5-4)."),
         Own("wifi.*.power.listen", Form::TEXT, "231mW",
             "Power that a station's radio draws while it listens or receives, in addition to the "
-            "idle power of its host. Default: an ESP32 (100 mA less 30 mA at 3.3 V)."),
+            "idle power of its host. Default: the power of an ESP32 at 3.3 V, which draws 100 mA "
+            "while it listens, minus its idle current of 30 mA."),
     };
     // clang-format on
     section.tables = {WifiRow::Describe()};
@@ -126,35 +139,42 @@ WifiRow::Describe()
     using Row = WifiRow;
     // clang-format off
     static const auto table = DescribeTable("wifi", ResultTable::Join::APPEND,
-        "One row per access point and station of a Wi-Fi cell, with what it sent during the whole "
-        "run.", {
+        "One row for each sender in a Wi-Fi cell (the access point or a station), with totals of "
+        "its transmissions during the whole run.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("cell", &Row::cell, "", "Name of the cell."),
-        Column("kind", &Row::kind, "", "The sender: access-point, station or background."),
-        Column("node", &Row::node, "", "The station's node. Empty for the other kinds."),
-        Column("x_m", &Row::x, "m", "Position: x."),
-        Column("y_m", &Row::y, "m", "Position: y."),
+        Column("kind", &Row::kind, "",
+            "Kind of sender: access-point, station (a node of the scenario) or background (a "
+            "station that only generates background traffic)."),
+        Column("node", &Row::node, "",
+            "Name of the station's node. Empty for the access point and for background stations."),
+        Column("x_m", &Row::x, "m", "The x coordinate of the access point or station."),
+        Column("y_m", &Row::y, "m", "The y coordinate of the access point or station."),
         Column("associated_s", &Row::associated, "s",
             "When the station associated. Empty for the access point, and for a station that "
             "never associated."),
         Column("time_s", &Row::time, "s", "End of the run."),
         Column("airtime_s", &Row::airtime, "s",
             "Time spent transmitting, including retries, acknowledgments and management frames."),
-        Column("packets", &Row::packets, "", "Number of its IP packets that were received."),
-        Column("packet_bytes", &Row::bytes, "B", "Total size of those packets."),
+        Column("packets", &Row::packets, "",
+            "Number of IP packets from this sender that were received."),
+        Column("packet_bytes", &Row::bytes, "B",
+            "Total size of the IP packets from this sender that were received."),
         Column("retries", &Row::retries, "",
-            "Number of attempts to send a packet that were repeated, because no ACK or CTS came."),
+            "Number of retransmissions: how often this sender repeated an attempt to send a "
+            "packet, because no ACK or CTS arrived."),
         Column("retry_drops", &Row::retryDrops, "",
             "Number of packets that were dropped at the retry limit."),
         Column("queue_drops", &Row::queueDrops, "",
             "Number of packets that were dropped because the queue was full, or because the MAC "
             "could not send them within 500 ms."),
         Column("cell_airtime_s", &Row::cellAirtime, "s",
-            "Time in which at least one member of the cell was transmitting. Empty except for the "
-            "access point."),
+            "Total time in which the access point or at least one station of the cell was "
+            "transmitting. Only the access point's row has a value."),
         Column("cell_busy_s", &Row::cellBusy, "s",
-            "Time in which at least one member of the cell had a packet to send, including backoff "
-            "and deferral. Empty except for the access point."),
+            "Total time in which the access point or at least one station of the cell had a packet "
+            "to send, including backoff and waiting for a free channel. Only the access point's "
+            "row has a value."),
     });
     // clang-format on
     return table;

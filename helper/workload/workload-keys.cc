@@ -86,7 +86,8 @@ DescribeWorkload()
         Attribute("workload.retryInterval", "LedgerCourse", "RetryInterval"),
         Attribute("workload.patience", "LedgerCourse", "Patience"),
         Structure("workload.rounds", Shape::OWN, "a list of rounds",
-            "Rounds that run one after another, as in a Caliper benchmark file."),
+            "Rounds of the workload, as in a Caliper benchmark file. A round is a phase of the "
+            "benchmark with its own operations and send rate. The rounds run one after another."),
         Own("workload.rounds[].label", Form::TEXT, "",
             "Unique name of the round in the results."),
         Own("workload.rounds[].description", Form::TEXT, "",
@@ -114,7 +115,8 @@ DescribeWorkload()
             "Alternative to txNumber: how long the round sends transactions, in seconds or with a "
             "unit."),
         Own("workload.rounds[].txPerTurn", Form::COUNT, "1",
-            "Number of transactions that a worker sends as one batch.").UpTo(10'000),
+            "Number of transactions that a load-generating worker sends at once, as one batch. The "
+            "worker consults the round's rate controller once per batch.").UpTo(10'000),
         Structure("workload.rounds[].rateControl", Shape::OWN, "a map of type and opts",
             "Rate controller, which decides when transactions are sent. It has the fields type and "
             "opts, as in Caliper."),

@@ -84,14 +84,14 @@ MqttBroker::GetTypeId()
             .AddAttribute(
                 "PacketCost",
                 "CPU time for the broker to process and answer a client's packet. The default "
-                "value already includes the CPU time of socket calls. If the socket calls alone "
-                "take longer than the default on the broker's host (hosts.*.profile), their time "
-                "is used instead. If you set this key, the simulator adds the CPU time of socket "
-                "calls to your value. The default is 1/37,000 s (the time to receive and deliver a "
-                "message) minus 1/81,000 s (the time to deliver it). Source: EMQX, 'Open MQTT "
-                "Benchmarking Comparison: MQTT Brokers in 2023', in which Mosquitto 2.0.15 on AWS "
-                "c5.4xlarge, with QoS 1 and 16 B payloads, saturates at 37,000 messages/s point to "
-                "point and at 81,000 messages/s in a fan-out.",
+                "value already includes the CPU time of socket calls. On a slow host "
+                "(hosts.*.profile), the socket calls alone can take longer than the default value; "
+                "their time then replaces the default. If you set this key, the simulator adds the "
+                "CPU time of socket calls to your value. The default is 1/37,000 s (the time to "
+                "receive and deliver a message) minus 1/81,000 s (the time to deliver it). Source: "
+                "EMQX, 'Open MQTT Benchmarking Comparison: MQTT Brokers in 2023', in which "
+                "Mosquitto 2.0.15 on AWS c5.4xlarge, with QoS 1 and 16 B payloads, saturates at "
+                "37,000 messages/s point to point and at 81,000 messages/s in a fan-out.",
                 TimeValue(NanoSeconds(MqttCostModel::PUBLISHED_PACKET)),
                 MakeTimeAccessor(&MqttBroker::m_packetCost),
                 MakeTimeChecker(Time(0)))

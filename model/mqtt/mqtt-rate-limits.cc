@@ -74,14 +74,16 @@ MqttRateLimits::GetTypeId()
                           MakeDoubleAccessor(&MqttRateLimits::deliveries),
                           MakeDoubleChecker<double>(0, HIGHEST))
             .AddAttribute("BytesIn",
-                          "Maximum size of the MQTT packets that the broker reads from each "
-                          "connection per second [B]. Additional packets are delayed. 0: no limit.",
+                          "Maximum total size of the MQTT packets that the broker reads from each "
+                          "connection in one second [B]. Additional packets are delayed. 0: no "
+                          "limit.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&MqttRateLimits::bytesIn),
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute("BytesOut",
-                          "Maximum size of the MQTT packets that the broker sends on each "
-                          "connection per second [B]. Additional packets are delayed. 0: no limit.",
+                          "Maximum total size of the MQTT packets that the broker sends on each "
+                          "connection in one second [B]. Additional packets are delayed. 0: no "
+                          "limit.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&MqttRateLimits::bytesOut),
                           MakeUintegerChecker<uint32_t>())
@@ -93,15 +95,18 @@ MqttRateLimits::GetTypeId()
                           MakeDoubleAccessor(&MqttRateLimits::connects),
                           MakeDoubleChecker<double>(0, HIGHEST))
             .AddAttribute("Burst",
-                          "Size of each rate limit's token bucket, given as a time. After a pause, "
-                          "a client can use the allowance of this much time at once. A bucket "
-                          "holds at least one token.",
+                          "Size of each rate limit's token bucket, given as a time: the bucket "
+                          "holds the limit's rate multiplied by this time. For example, with a "
+                          "limit of 100 messages per second and a burst of 2s, a client that has "
+                          "been idle can send 200 messages at once. A bucket holds at least one "
+                          "token.",
                           TimeValue(Seconds(1)),
                           MakeTimeAccessor(&MqttRateLimits::burst),
                           MakeTimeChecker(Time(0), Seconds(86400)))
             .AddAttribute("Action",
-                          "What the broker does with a message above the limit for publishes or "
-                          "deliveries: drop (as AWS IoT Core does) or delay (as EMQX does).",
+                          "What the broker does with a message that exceeds the limit "
+                          "mqtt.rateLimit.publishes or mqtt.rateLimit.deliveries: drop (as AWS IoT "
+                          "Core does) or delay (as EMQX does).",
                           StringValue("drop"),
                           MakeStringAccessor(&MqttRateLimits::action),
                           MakeStringChecker());

@@ -73,15 +73,17 @@ TelemetryPublisher::GetTypeId()
                           MakeBooleanAccessor(&TelemetryPublisher::m_sleeps),
                           MakeBooleanChecker())
             .AddAttribute("Batch",
-                          "Number of messages that a sleeping publisher collects before it "
-                          "connects. The latency of a message includes the wait for its batch.",
+                          "Number of messages that a publisher with `sleep: true` collects before "
+                          "it connects and sends them. The latency of a message includes the wait "
+                          "for its batch.",
                           UintegerValue(1),
                           MakeUintegerAccessor(&TelemetryPublisher::m_batch),
                           MakeUintegerChecker<uint32_t>(1, 10000))
             .AddAttribute("AwakeTimeout",
-                          "How long a sleeping publisher tries to deliver its messages before it "
-                          "goes back to sleep. Unacknowledged QoS 1 and 2 messages are then kept "
-                          "for the next connection, and unsent QoS 0 messages are lost.",
+                          "How long a publisher with `sleep: true` stays awake and tries to "
+                          "deliver its messages before it goes back to sleep. Unacknowledged QoS 1 "
+                          "and 2 messages are then kept for the next connection, and unsent QoS 0 "
+                          "messages are lost.",
                           TimeValue(Seconds(30)),
                           MakeTimeAccessor(&TelemetryPublisher::m_awakeTimeout),
                           MakeTimeChecker(MilliSeconds(1)))

@@ -61,8 +61,8 @@ WorkloadRun::GetTypeId()
                           MakeTimeAccessor(&WorkloadRun::m_shortestSleep),
                           MakeTimeChecker(Time(0), Seconds(1)))
             .AddAttribute("RoundPause",
-                          "Pause between the end of a round and the start of the next [s]. Source: "
-                          "Hyperledger Caliper 0.5, round-orchestrator.js.",
+                          "Pause between the end of a workload round and the start of the next "
+                          "[s]. Source: Hyperledger Caliper 0.5, round-orchestrator.js.",
                           TimeValue(Seconds(5)),
                           MakeTimeAccessor(&WorkloadRun::m_roundPause),
                           MakeTimeChecker(Time(0)))

@@ -225,9 +225,9 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
 TABLES: dict[str, dict[str, Any]] = {
     "anchors": {
         "row": (
-            "One row per reading that a subscriber should anchor on the ledger (see "
-            "traffic.subscribers[].anchorEvery), whether or not the reading arrived. A timestamp is empty if the "
-            "reading did not reach that stage."),
+            "One row per reading (a publisher's message) that a subscriber should anchor, which means to record "
+            "it in a ledger transaction (see traffic.subscribers[].anchorEvery). A reading has a row even if it "
+            "never reached the subscriber. A timestamp is empty if the reading did not reach that stage."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -236,8 +236,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "topic": ("text", "", "Topic of the reading."),
             "subscriber": (
                 "text", "",
-                "The subscriber that should anchor the reading, or the filter of a shared subscription if no "
-                "member received the reading."),
+                "The subscriber that should record the reading on the ledger. If no member of a shared "
+                "subscription received the reading, the cell contains the subscription's topic filter."),
             "sent_s": ("real", "s", "When the reading was published, as in telemetry.csv."),
             "arrived_s": ("real", "s", "When the reading first reached the broker."),
             "forwarded_s": ("real", "s", "When the broker last sent the reading to the subscriber."),
@@ -249,18 +249,18 @@ TABLES: dict[str, dict[str, Any]] = {
             "outcome": (
                 "text", "",
                 "What happened to the reading: ok (committed as valid), lost (in MQTT), unsubmitted (it arrived "
-                "after traffic.patience had ended the anchoring), failed (the subscriber got an error, and no "
-                "peer has the transaction), invalid (committed as invalid), unconfirmed (committed as valid, but "
-                "the subscriber got an error) or in-flight (still pending in MQTT or at the ledger at the end of "
-                "the run)."),
+                "after the timeout traffic.patience had expired, so the subscriber submitted no transaction), "
+                "failed (the subscriber got an error, and no peer has the transaction), invalid (committed as "
+                "invalid), unconfirmed (committed as valid, but the subscriber got an error) or in-flight (still "
+                "pending in MQTT or at the ledger at the end of the run)."),
             "cause": (
                 "text", "",
                 "For a reading that did not arrive, the cause as in balance.csv. For the outcomes failed and "
                 "unconfirmed, the gRPC status. For the outcome invalid, the validation code."),
             "transaction": (
                 "integer", "",
-                "The column id of the transaction in transactions.csv, where its round is traffic. Empty if the "
-                "reading was not submitted."),
+                "Index of the reading's transaction. The transaction's row in transactions.csv has this value in "
+                "the column id, and the word traffic in the column round. Empty if the reading was not submitted."),
         },
     },
     "balance": {
@@ -292,49 +292,72 @@ TABLES: dict[str, dict[str, Any]] = {
     },
     "battery": {
         "row": (
-            "One row per battery (hosts.*.battery), with its life and the mean power from which the life is "
-            "extrapolated."),
+            "One row per battery (hosts.*.battery), with the battery life and the mean power from which it is "
+            "extrapolated. The power is averaged over a measurement period, which excludes the startup of most "
+            "nodes."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
-            "host": ("text", "", "Name of the entry of hosts that has the battery."),
-            "node": ("text", "", "The node that the battery supplies, or the machine if several nodes share it."),
+            "host": ("text", "", "Name of the host that has the battery, as given under the scenario key hosts."),
+            "node": (
+                "text", "",
+                "The node that the battery supplies, or the name of the machine if several nodes share one "
+                "machine."),
             "life_d": (
                 "real", "d",
-                "Battery life in days: usable_j divided by power_w. Empty if less than one cycle was measured, or"
-                " if the power is 0."),
+                "Battery life in days: usable_j divided by power_w. Empty if the measurement covered less than "
+                "one cycle of the node's traffic (see the column cycles), or if the power is 0."),
             "capacity_j": ("real", "J", "Nominal energy of the battery."),
             "voltage_v": (
                 "real", "V",
                 "Voltage at which the capacity was converted to energy. Empty if the scenario gives the capacity "
                 "as an energy."),
             "usable_j": ("real", "J", "The usable share of capacity_j."),
-            "power_w": ("real", "W", "Mean power during the measurement: the sum of the next six columns."),
-            "idle_w": ("real", "W", "Contribution of the host's idle power while awake."),
-            "busy_w": ("real", "W", "Contribution of busy cores."),
-            "radio_w": ("real", "W", "Contribution of the radio. Empty if no profile gives the radio's energy."),
-            "sleep_w": ("real", "W", "Contribution of the board's sleep power. Empty if the board never slept."),
-            "wake_w": ("real", "W", "Contribution of the board's wake-ups. Empty if the board never slept."),
-            "self_discharge_w": ("real", "W", "Self-discharge of the battery."),
+            "power_w": (
+                "real", "W",
+                "Mean power during the measurement: the sum of idle_w, busy_w, radio_w, sleep_w, wake_w and "
+                "self_discharge_w."),
+            "idle_w": (
+                "real", "W",
+                "Part of the mean power (power_w) that is due to the host's idle power while it is awake."),
+            "busy_w": ("real", "W", "Part of the mean power (power_w) that is due to busy CPU cores."),
+            "radio_w": (
+                "real", "W",
+                "Part of the mean power (power_w) that is due to the radio. Empty if no profile gives the radio's"
+                " energy."),
+            "sleep_w": (
+                "real", "W",
+                "Part of the mean power (power_w) that the host draws in deep sleep. Empty if the host never "
+                "slept."),
+            "wake_w": (
+                "real", "W",
+                "Part of the mean power (power_w) that is due to booting from deep sleep. Empty if the host never"
+                " slept."),
+            "self_discharge_w": (
+                "real", "W",
+                "Part of the mean power (power_w) that is due to the battery's self-discharge."),
             "startup_j": (
                 "real", "J",
-                "Energy used before the measurement, as for the first connection and the warm-up. The life does "
-                "not include it."),
-            "begin_s": ("real", "s", "Start of the measurement."),
-            "measured_s": ("real", "s", "Duration of the measurement."),
+                "Energy used before the measurement began, for example for the first connection and during the "
+                "warm-up. The battery life (life_d) does not take this energy into account."),
+            "begin_s": ("real", "s", "Start of the measurement period, over which the power is averaged."),
+            "measured_s": ("real", "s", "Duration of the measurement period, over which the power is averaged."),
             "pattern": (
                 "text", "",
-                "How the node's work repeats: periodic (whole cycles were measured), irregular (with jitter, or "
-                "cut short), random (Poisson arrivals or bursts) or program (a device that runs your own). Empty "
-                "if the scenario does not tell."),
+                "Traffic pattern of the node: periodic (the measurement covers a whole number of cycles), "
+                "irregular (periodic, but with jitter or with a measurement that ended early), random (Poisson "
+                "arrivals or bursts) or program (a device that runs your own program). Empty if the pattern is "
+                "unknown, as for a subscriber or for recorded arrivals."),
             "cycles": (
                 "real", "",
-                "Number of cycles in measured_s. A cycle is a node's interval, times its batch, or a burst with "
-                "its pause. Empty if the scenario does not tell."),
+                "Number of cycles of the node's traffic during the measurement (measured_s). A cycle is the "
+                "interval between the node's messages, multiplied by its batch size. With arrivals in bursts, a "
+                "cycle is one burst and one pause. Empty if the length of a cycle is unknown, as for a subscriber"
+                " or a device program."),
             "keep_alives": (
                 "real", "",
-                "Number of MQTT keep-alive intervals in measured_s. Empty if the node sends no pings, or the same"
-                " number in every cycle."),
+                "Number of MQTT keep-alive intervals in measured_s. Empty if the node sends no keep-alive pings, "
+                "or if it sends the same number of pings in every cycle of its traffic."),
         },
     },
     "blocks": {
@@ -411,9 +434,9 @@ TABLES: dict[str, dict[str, Any]] = {
         "row": (
             "One row per read conflict that was reported to a client. A retried transaction can have several "
             "rows. If a real program sent the transaction through iot-ledger serve, the conflict is recorded when"
-            " the first peer commits the block. In a real program's row, the column round is guests, and id is "
-            "the transaction's index in the block. In that row, client is the common name in the sender's "
-            "certificate, and operation is the chaincode function."),
+            " the first peer commits the block. In a real program's row, the column round contains the word "
+            "guests, and id is the transaction's index in the block. In that row, client is the common name in "
+            "the sender's certificate, and operation is the chaincode function."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -422,7 +445,7 @@ TABLES: dict[str, dict[str, Any]] = {
             "id": ("integer", "", "Index of the transaction, as in transactions.csv."),
             "attempt": ("integer", "", "Number of the attempt, from 1."),
             "client": ("text", "", "The client that sent the transaction."),
-            "operation": ("text", "", "The operation that the transaction calls."),
+            "operation": ("text", "", "The operation (a named chaincode call) that the transaction invokes."),
             "channel": ("text", "", "Channel of the transaction."),
             "block": ("integer", "", "Number of the block that contains this attempt."),
             "code": (
@@ -515,7 +538,7 @@ TABLES: dict[str, dict[str, Any]] = {
             "id": ("integer", "", "Index of the transaction, as in transactions.csv."),
             "attempt": ("integer", "", "Number of the attempt, from 1."),
             "client": ("text", "", "The client that sent the transaction."),
-            "operation": ("text", "", "The operation that the transaction calls."),
+            "operation": ("text", "", "The operation (a named chaincode call) that the transaction invokes."),
             "code": (
                 "text", "",
                 "Result code of the attempt, as in transactions.csv. Despite the disagreement, the code can be "
@@ -671,8 +694,9 @@ TABLES: dict[str, dict[str, Any]] = {
                 "(packets that mqtt.rateLimit delays) or outbox (QoS 1 and 2 messages queued at a broker because "
                 "a connected client's in-flight window is full). CouchDB adds two kinds: couchdb (the share of a "
                 "host's cores that CouchDB uses) and commit (a peer's pipeline that validates and commits one "
-                "block at a time). A Wi-Fi cell adds the kind channel: the time in which any of its members has a"
-                " packet to send. Its role and node are the cell's name."),
+                "block at a time). A Wi-Fi cell adds the kind channel: the share of time in which the access "
+                "point or any station has a packet to send. For this kind, the columns role and node contain the "
+                "cell's name."),
             "role": ("text", "", "Role of the nodes."),
             "node": (
                 "text", "",
@@ -684,8 +708,8 @@ TABLES: dict[str, dict[str, Any]] = {
                 "real", "s",
                 "Queueing delay at the node named in the column queue. For a core, disk or link, the delay is how"
                 " long a new task or packet would have to wait, even if that wait extends past the end of the "
-                "run. For a broker's message queues (the kinds inbox and outbox), the delay is the age of the "
-                "oldest message."),
+                "run. For a broker's message queues (the kinds inbox, throttle and outbox), the delay is the age "
+                "of the oldest message."),
         },
     },
     "messages": {
@@ -906,11 +930,13 @@ TABLES: dict[str, dict[str, Any]] = {
                 "buffers."),
             "process_cpu_s": (
                 "real", "s",
-                "CPU time of the node's own processes. Empty if the node has no process of its own."),
+                "CPU time that this node's processes used, excluding other nodes on the same host. Empty if the "
+                "node is not simulated as separate processes on its host."),
             "idle_j": (
                 "real", "J",
-                "Energy that the host consumes at its idle power, even while the node's program is down, but not "
-                "in deep sleep or while it boots. Empty if the idle power is unknown."),
+                "Energy that the host consumes at its idle power. The host draws this power even while the node's"
+                " software is down, for example after a crash. Time spent in deep sleep or booting is excluded. "
+                "Empty if the idle power is unknown."),
             "busy_j": (
                 "real", "J",
                 "Energy that busy cores consume in addition to idle_j. On a shared host, busy_j and idle_j are "
@@ -918,8 +944,9 @@ TABLES: dict[str, dict[str, Any]] = {
             "radio_j": (
                 "real", "J",
                 "Energy that the radio consumed, computed from the link profile. Without a link profile, the "
-                "value is computed from the energy per byte in the host's profile, and excludes listening. Empty "
-                "if neither profile gives the radio's energy."),
+                "value is computed from the energy per byte in the host's crypto profile, and excludes listening."
+                " Empty if neither profile gives the radio's energy. For a station of a Wi-Fi cell, the value is "
+                "instead computed from wifi.*.power."),
             "energy_j": (
                 "real", "J",
                 "Sum of idle_j, busy_j, radio_j, sleep_j and wake_j. Empty unless idle_j and busy_j are known."),
@@ -1013,10 +1040,10 @@ TABLES: dict[str, dict[str, Any]] = {
             "round": (
                 "text", "",
                 "Label of the round. If the transaction is not part of a workload round, this column names the "
-                "scenario section that defines the sender: platform, devices or keyVerification."),
+                "scenario section that defines the sender: platform, devices, traffic or keyVerification."),
             "id": ("integer", "", "Index of the transaction in its workload round, from 0."),
             "client": ("text", "", "The client that sent the transaction."),
-            "operation": ("text", "", "The operation that the transaction calls."),
+            "operation": ("text", "", "The operation (a named chaincode call) that the transaction invokes."),
             "kind": (
                 "text", "",
                 "Kind of call: write (a transaction that is ordered) or read (a query that one peer evaluates)."),
@@ -1086,8 +1113,8 @@ TABLES: dict[str, dict[str, Any]] = {
                 "ordered. Empty unless the outcome is lost."),
             "orderer": (
                 "text", "",
-                "The last orderer that handled a lost transaction, if it is known and the transaction is in no "
-                "block."),
+                "The last orderer that handled a lost transaction. Empty if that orderer is unknown, or if the "
+                "transaction is in a block."),
             "ordered_block": (
                 "integer", "",
                 "Number of the block that contains the transaction, if an orderer has that block but no peer has "
@@ -1095,15 +1122,20 @@ TABLES: dict[str, dict[str, Any]] = {
         },
     },
     "wifi": {
-        "row": "One row per access point and station of a Wi-Fi cell, with what it sent during the whole run.",
+        "row": (
+            "One row for each sender in a Wi-Fi cell (the access point or a station), with totals of its "
+            "transmissions during the whole run."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
             "cell": ("text", "", "Name of the cell."),
-            "kind": ("text", "", "The sender: access-point, station or background."),
-            "node": ("text", "", "The station's node. Empty for the other kinds."),
-            "x_m": ("real", "m", "Position: x."),
-            "y_m": ("real", "m", "Position: y."),
+            "kind": (
+                "text", "",
+                "Kind of sender: access-point, station (a node of the scenario) or background (a station that "
+                "only generates background traffic)."),
+            "node": ("text", "", "Name of the station's node. Empty for the access point and for background stations."),
+            "x_m": ("real", "m", "The x coordinate of the access point or station."),
+            "y_m": ("real", "m", "The y coordinate of the access point or station."),
             "associated_s": (
                 "real", "s",
                 "When the station associated. Empty for the access point, and for a station that never "
@@ -1112,11 +1144,12 @@ TABLES: dict[str, dict[str, Any]] = {
             "airtime_s": (
                 "real", "s",
                 "Time spent transmitting, including retries, acknowledgments and management frames."),
-            "packets": ("integer", "", "Number of its IP packets that were received."),
-            "packet_bytes": ("integer", "B", "Total size of those packets."),
+            "packets": ("integer", "", "Number of IP packets from this sender that were received."),
+            "packet_bytes": ("integer", "B", "Total size of the IP packets from this sender that were received."),
             "retries": (
                 "integer", "",
-                "Number of attempts to send a packet that were repeated, because no ACK or CTS came."),
+                "Number of retransmissions: how often this sender repeated an attempt to send a packet, because "
+                "no ACK or CTS arrived."),
             "retry_drops": ("integer", "", "Number of packets that were dropped at the retry limit."),
             "queue_drops": (
                 "integer", "",
@@ -1124,12 +1157,12 @@ TABLES: dict[str, dict[str, Any]] = {
                 "send them within 500 ms."),
             "cell_airtime_s": (
                 "real", "s",
-                "Time in which at least one member of the cell was transmitting. Empty except for the access "
-                "point."),
+                "Total time in which the access point or at least one station of the cell was transmitting. Only "
+                "the access point's row has a value."),
             "cell_busy_s": (
                 "real", "s",
-                "Time in which at least one member of the cell had a packet to send, including backoff and "
-                "deferral. Empty except for the access point."),
+                "Total time in which the access point or at least one station of the cell had a packet to send, "
+                "including backoff and waiting for a free channel. Only the access point's row has a value."),
         },
     },
 }
@@ -1411,8 +1444,9 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "guest-invalid": {
         "meaning": (
-            "A transaction of a real program was committed as invalid. The column node names the first peer that "
-            "committed the transaction, and the column detail names the chaincode function and the client."),
+            "A transaction that a real program sent through iot-ledger serve was committed as invalid. The column"
+            " node names the first peer that committed the transaction, and the column detail names the chaincode"
+            " function and the client."),
         "fields": {
             "channel": "The channel.",
             "code": "The TxValidationCode.",
@@ -1510,7 +1544,7 @@ EVENTS: dict[str, dict[str, Any]] = {
             "transactions to clients, but had not yet ordered them."),
         "fields": {
             "channel": "The channel.",
-            "count": "Number of messages.",
+            "count": "Number of lost transactions.",
         },
     },
     "nat-timeout": {
@@ -1521,7 +1555,9 @@ EVENTS: dict[str, dict[str, Any]] = {
         },
     },
     "partition": {
-        "meaning": "A network partition cut the node, and the nodes on its side, off from other nodes.",
+        "meaning": (
+            "A network partition began. It separates the node, and all nodes on the same side, from the nodes on "
+            "the other side."),
         "fields": {},
     },
     "partition-ended": {
@@ -1704,7 +1740,9 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {},
     },
     "revoke-refused": {
-        "meaning": "An orderer refused the update that revokes a certificate. The administrator retries.",
+        "meaning": (
+            "An orderer refused the channel configuration update that revokes a certificate. The administrator "
+            "retries."),
         "fields": {
             "channel": "The channel.",
             "cause": "The error message.",

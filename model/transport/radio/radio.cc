@@ -70,7 +70,7 @@ Radio::GetTypeId()
             .AddAttribute("ReleaseAssistance",
                           "Release assistance indication (RAI) of NB-IoT and LTE-M. If true, the "
                           "modem sleeps as soon as the node's MQTT client expects no more data, "
-                          "instead of staying awake for sleepAfter.",
+                          "instead of staying awake for the idle time in the key sleepAfter.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&Radio::m_hasReleaseAssistance),
                           MakeBooleanChecker())
@@ -88,8 +88,8 @@ Radio::GetTypeId()
                           MakeBooleanAccessor(&Radio::m_hasPsm),
                           MakeBooleanChecker())
             .AddAttribute("ActiveTimer",
-                          "With psm, how long a modem stays reachable after it has gone to sleep "
-                          "(the timer T3324).",
+                          "How long a modem stays reachable after it has gone to sleep (the timer "
+                          "T3324). This key applies only in power saving mode (the key psm).",
                           TimeValue(Time()),
                           MakeTimeAccessor(&Radio::m_activeTimer),
                           MakeTimeChecker(Time(), Hours(24)))
