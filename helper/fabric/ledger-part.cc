@@ -44,6 +44,32 @@ const PartMaker LEDGER_PART("fabric", [](Simulation& simulation) {
     simulation.Add<LedgerPart>(std::move(settings));
 });
 
+/// Scales a sync's latency, and the kernel's CPU time for it, which belongs to a peer's commit or
+/// else to ordering.
+void
+ScaleDisks(const FabricNetwork& fabric, const FabricCostFactors& factors)
+{
+    const auto scale = [](Disk& disk, const std::string& attribute, double factor) {
+        TimeValue time;
+        disk.GetAttribute(attribute, time);
+        disk.SetAttribute(attribute, TimeValue(ScaleTime(time.Get(), factor)));
+    };
+    std::set<const Disk*> scaled; // nodes may share a machine
+    for (const auto& [role, factor] :
+         {std::pair{"peer", factors.commit}, std::pair{"orderer", factors.ordering}})
+    {
+        for (const auto& participant : fabric.GetParticipants())
+        {
+            const auto& disk = participant.machine.disk;
+            if (participant.role == role && disk && scaled.insert(PeekPointer(disk)).second)
+            {
+                scale(*disk, "SyncLatency", factors.disk);
+                scale(*disk, "SyncCost", factor);
+            }
+        }
+    }
+}
+
 } // namespace
 
 LedgerPart::LedgerPart(SharedNetwork& network)
@@ -99,16 +125,9 @@ LedgerPart::AddNodes()
     }
     m_fabric.Place(m_settings, m_network.hosts);
     m_network.hosts.SetConfigure(nullptr); // the costs are those of the ledger's machines
-    std::set<const Disk*> scaled; // nodes may share a machine
+    ScaleDisks(m_fabric, *m_factors);
     for (const auto& participant : m_fabric.GetParticipants())
     {
-        const auto& disk = participant.machine.disk;
-        if (disk && scaled.insert(PeekPointer(disk)).second)
-        {
-            TimeValue latency;
-            disk->GetAttribute("SyncLatency", latency);
-            disk->SetAttribute("SyncLatency", TimeValue(ScaleTime(latency.Get(), m_factors->disk)));
-        }
         const auto tier = participant.role == "orderer" ? NodeTier::HUB
                           : participant.role == "peer"  ? NodeTier::SERVER
                                                         : NodeTier::CLIENT;
@@ -237,7 +256,7 @@ LedgerPart::Write(const std::string& folder) const
     }
     if (m_logs)
     {
-        m_logs->Write(folder + "/logs");
+        m_logs->Write(folder + "/peer-logs");
     }
     if (m_network.traces.exportBlocks)
     {

@@ -52,17 +52,12 @@ MakeDelayProgram(const HostHelper& hosts, Ptr<Node> node)
     return program;
 }
 
-/// @return the adjustment that `network.link` and `network.links` describe.
+/// @return the adjustment that `network.link`, `network.links` and the nodes describe.
 NetworkTopology::LinkAdjuster
 MakeLinkAdjuster(const SharedNetwork& network)
 {
     const Time delayCost = network.scenario.GetTime("network.link.delayCost");
-    const auto costs = network.scenario.FindText("fabric.costs"); // they may add a delay
-    if (network.links->IsPlain() && delayCost.IsZero() && (costs.empty() || costs == "none"))
-    {
-        return nullptr;
-    }
-    return [delayCost, &network, byId = std::vector<NetworkNode>()](
+    return [delayCost, &network, byId = std::vector<const NetworkNode*>()](
                Ptr<Node> node,
                NetworkTopology::LinkSpec& link) mutable {
         if (byId.empty()) // the parts have added their nodes by now
@@ -70,12 +65,18 @@ MakeLinkAdjuster(const SharedNetwork& network)
             byId.resize(NodeList::GetNNodes());
             for (const auto& own : network.nodes)
             {
-                byId[own.node->GetId()] = own;
+                byId[own.node->GetId()] = &own;
             }
         }
-        const auto& own = byId[node->GetId()];
-        network.links->Adjust(node->GetId(), Names::FindName(node), own.hasTrunk, link);
-        link.delay = Max(link.delay + own.addedDelay, Time());
+        const auto* own = byId[node->GetId()];
+        if (!network.links->IsPlain())
+        {
+            network.links->Adjust(node->GetId(), Names::FindName(node), own && own->hasTrunk, link);
+        }
+        if (own)
+        {
+            link.delay = Max(link.delay + own->addedDelay, Time());
+        }
         if (!delayCost.IsZero() && !link.delay.IsZero())
         {
             link.program = MakeDelayProgram(network.hosts, node);
