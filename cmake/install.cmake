@@ -96,6 +96,7 @@ string(JOIN ", " CPACK_DEBIAN_PACKAGE_DEPENDS
        "python3 (>= ${Python_VERSION_MAJOR}.${Python_VERSION_MINOR})"
        "python3 (<< ${Python_VERSION_MAJOR}.${next_python})" libjemalloc2
        python3-numpy python3-pandas python3-matplotlib python3-jinja2 python3-yaml python3-rich python3-cloudpickle
+       python3-scipy
 )
 set(CPACK_DEBIAN_PACKAGE_SUGGESTS "libns3-dev, g++, cmake") # for programs of one's own
 include(CPack)

@@ -1,16 +1,22 @@
-# What the processes of a Hyperledger Fabric 2.4.3 network cost: core-time on a 2.45 GHz AMD EPYC core.
+# CPU and disk times of a Hyperledger Fabric 2.4.3 network on 2.45 GHz AMD EPYC cores (doc/fabric-validation.rst).
+# Signatures are in profiles/epyc-go-1.19.yaml. This command writes the file, in analysis/iotledger/reproduce:
 #
-# One virtual machine with 2 cores for all: 3 orderers, 4 peers of 2 organisations, 4 chaincode processes,
-# the client; TLS, LevelDB, history. Measured is what a role's processes took in whole runs, and apart how
-# long a peer alone takes for blocks (the steps from ValidateTransaction on; GatewayEvaluate and Evaluate are
-# fitted to reads). How the other steps share that, and the section process, are estimates that were
-# searched for with the simulator on the runs marked fit (doc/fabric-validation.rst).
-# `iotledger.reproduce.fit_fabric` scales the steps of a role that were not measured apart.
-# SyncCost: cores' work beside the programs' (other_cores) over the syncs of a run, 0.4 to 1.0 ms.
-# ProposalByte and Byte: core-time of reads of 64,000 B beside reads of 100 B, without TLS. ValidateByte, CommitByte
-# and the orderers' costs of a kilobyte: core-time of writes of 64,000 B beside writes of 100 B, shared between
-# validation and commit as the peers' logs tell. The fixed costs are lower by what the 6.8 KB of a request take.
-# Signatures are in profiles/epyc-go-1.19.yaml.
+#   iot-ledger calibrate --fabric fabric-runs --fabric fabric-runs-again -o ../../../profiles/fabric/epyc-2-core.yaml
+#
+# It fits `factors`, `network` and the costs of waking up, and writes `measured`. The values that it starts from:
+# - Validation and commit were measured on an isolated peer with two threads. Validation took 0.607 ms per transaction
+#   and 1.6 ms per block, commit 0.184 ms and 3.7 ms.
+# - A sync took 0.44 ms for 4 KB, 0.52 ms for 64 KB and 1.15 ms for 700 KB. SyncCost is the kernel's CPU time in a run,
+#   divided by its syncs: 0.4 to 1.0 ms.
+# - Costs per byte are from 64,000 B compared with 100 B. Such a read took 4.4 ms more in the chaincode, 1.0 ms in the
+#   peers and 0.5 ms in the client, of which 0.6 ms was TLS (600 reads of each size, on a separate network on a busy
+#   machine of the same type). Such a write took 64 ms more in the peers and 19 ms in the orderers of the second
+#   network. Endorsement took 7 of the 64 ms; by the logs, four sevenths of the rest is validation. The fixed costs are
+#   lower by what the 6.8 KB of a request take.
+# - PrivateWriteSet is from a peer's CPU time for private and public writes in Fabric 3.1.4 (doc/private-data.rst).
+# - The other steps are estimates, scaled so that each kind of process uses its measured CPU time in the runs marked fit.
+# - Waking up was tuned on reads with one in flight and on blocks of 256 KB, garbage collection on the spread of reads
+#   with 100 in flight, and ReturnEvery on blocks of 10 transactions.
 name: epyc-2-core
 description: "AMD EPYC 2.45 GHz, 2 cores shared by all processes, Linux x86_64"
 library: "Hyperledger Fabric 2.4.3, Go 1.19.8"
@@ -90,3 +96,7 @@ chaincode:
   StateRoundTrip: 20us
   RangeResult: 54us
   Byte: 31ns
+measured:
+  setup: Fabric 2.4.3 on two-core VMs
+  note: All processes of a network shared two cores. Repeats of a real run often differed by more than 10 %.
+  source: doc/fabric-validation.rst

@@ -4,6 +4,14 @@
 # default): the one number that was fitted, to the paper's 800 reads a second (figure 9). Byte is what a read of
 # 64 KB takes longer than one of 100 B in hyperledger/caliper-benchmarks (branch reports, Fabric 2.1.0, Node.js
 # client, 3.8 GHz), less what epyc-2-core has for the peer and the chaincode.
+#
+# This command writes the file, in analysis/iotledger/reproduce:
+#
+#   iot-ledger calibrate --fabric fabric-testbed paper-fabric-reads.csv --set 'workload.rounds=[
+#       {label: register, operation: registerDevice, txNumber: 10, report: false, rateControl: &load
+#           {type: fixed-load, opts: {transactionLoad: 100}}},
+#       {label: query device, operation: getDevice, txNumber: 2000, rateControl: *load}]' \
+#     -o ../../../profiles/fabric/paper-fabric-testbed.yaml
 name: paper-fabric-testbed
 description: "AMD EPYC 2.45 GHz, 2 cores shared by all processes, Linux x86_64"
 library: "Hyperledger Fabric 2.4.3, Go 1.19.8; Hyperledger Caliper 0.4.2, Node.js"
@@ -84,3 +92,7 @@ chaincode:
   StateRoundTrip: 20us
   RangeResult: 54us
   Byte: 31ns
+measured:
+  setup: a paper's read rate and Fabric 2.4.3 on a VM
+  note: The client's costs are fitted to the read rate that the paper publishes. All others are those of epyc-2-core.
+  source: doc/paper-fabric.rst

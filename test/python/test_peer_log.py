@@ -20,8 +20,8 @@ from iotledger._measured import text_file
 from iotledger._measured.files import MeasurementError, read_measurement
 from iotledger._measured.peer_log import read_peer_log
 
-LOGS = Path(__file__).resolve().parents[2] / "analysis" / "iotledger" / "reproduce" / "fabric-3-runs" / "logs"
-EXCERPT = LOGS / "raft4-500ms-500-10tps.unfiltered-excerpt.log.gz"
+ROOT = Path(__file__).resolve().parents[2]
+EXCERPT = ROOT / "test" / "fabric" / "peer-unfiltered.log.gz"
 TEXT = gzip.decompress(EXCERPT.read_bytes()).decode()
 PLAIN = re.sub("\x1b[^m]*m", "", TEXT)
 PARTS = re.compile(r"(\S+ \S+) UTC (\w+) INFO \[(\S+)\] (\S+) -> (.*?)((?: [\w.]+=(?:\"[^\"]*\"|[^\s\[\]()]+))*)")
@@ -94,7 +94,7 @@ def call(second, duration, method="ProcessProposal", code="OK"):
 
 def test_a_real_log_has_the_figures_that_its_experiment_recorded():
     """The client's summary of this run: 142 transactions in 21 blocks, validated in 7.67 ms, committed in 3.76 ms."""
-    log = read_peer_log(LOGS / "raft4-500ms-500-10tps.peer1.org1.log.gz").application()
+    log = read_peer_log(ROOT / "examples" / "calibrate" / "peer-10tps.log.gz").application()
 
     assert (len(log.blocks), log.blocks["transactions"].sum(), len(log.chaincode), log.notes) == (21, 142, 142, [])
     assert list(log.blocks[["validation_s", "commit_s"]].mean()) == pytest.approx([7.67e-3, 3.76e-3], abs=5e-6)

@@ -243,7 +243,7 @@ def test_every_shipped_profile_says_what_it_was_measured_on():
     for path in set(PROFILES.rglob("*.yaml")) - {profile_facts.BUILT_IN}:
         facts = profile_facts._parse(path.read_bytes(), path.name)
         assert "problem" not in facts, path
-        assert facts.keys() & {"measured", "machine"} or path.parent.name == "fabric", path  # calibrate writes those
+        assert facts.keys() & {"measured", "machine"}, path  # calibrate writes those
 
 
 @pytest.mark.parametrize("name, rows", [

@@ -3,10 +3,12 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The comparison with runs of a real Fabric network."""
 
+import dataclasses
 import io
 import math
 import shutil
 
+import iotledger as il
 import pandas as pd
 import pytest
 import yaml
@@ -53,8 +55,38 @@ def test_the_wide_area_delays_every_link():
     scenario = make_scenario(measured("g-wan-unloaded-2s"))
 
     assert scenario.get("network.link.delay") == "8ms"  # a message passes two
-    assert scenario.get("network.link.delayCost") == "26us"
     assert scenario.get("network.mtu") in (1500, "1500B")
+
+
+def test_each_testbed_has_its_own_overheads(folder):
+    second = next(run for run in read_runs(validation_runs.MEASURED.with_name("fabric-runs-again"))
+                  if run.row["mode"] == "wan")
+    assert make_scenario(second).get("network.link.delayCost") == "26us"
+    assert make_scenario(measured("b-timeout-1s")).get("workload.niceness") == 5
+
+    (folder / "testbed.yaml").write_text("all: { hosts.testbed.cores: 8 }\nruns: { e-*: { workload.niceness: 3 } }\n")
+    assert [run.settings for run in read_runs(folder)] == [{"hosts.testbed.cores": 8, "workload.niceness": 3},
+                                                           {"hosts.testbed.cores": 8}]
+
+    (folder / "testbed.yaml").write_text("all: {}\nwan: { network.link.delay: soon }\n")
+    with pytest.raises(RunsError, match=r"testbed.yaml:2: network.link.delay: expected"):
+        read_runs(folder)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("name, count, most", [("b-timeout-1s", 300, 3.6e-3), ("e-get-k100", 2000, 0.11e-3)])
+def test_the_first_testbeds_delay_program_takes_no_more_than_was_measured(name, count, most):
+    def get_other_cpu(settings):
+        """Per transaction [s], outside the processes of Fabric."""
+        run = measured(name)
+        result = il.run(make_scenario(dataclasses.replace(run, row={**run.row, "n": count}, settings=settings)))
+        samples = result.resources[result.resources["time_s"] > result.transactions.query(
+            "round == 'measured'")["submit_s"].min()]
+        return (2 * 0.25 * samples.groupby("time_s")["cpu_util"].first().sum() - samples["process_cpu_s"].sum()) / count
+
+    wan = measured("g-wan-unloaded-2s").settings
+
+    assert most / 3 < get_other_cpu(wan) - get_other_cpu({**wan, "network.link.delayCost": "0s"}) <= most
 
 
 def speed(run):

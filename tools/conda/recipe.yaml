@@ -81,6 +81,7 @@ outputs:
         - pyyaml
         - rich
         - cloudpickle
+        - scipy
     tests:
       - script:
           - iot-ledger run quickstart

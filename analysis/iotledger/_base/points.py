@@ -84,6 +84,11 @@ def parse_quantity(text: str) -> tuple[float, str] | None:
     return (value, unit) if math.isfinite(value) else None
 
 
+def as_text_cell(cell: str) -> str:
+    """Keeps a spreadsheet from taking a user's text for a formula."""
+    return f"'{cell}" if cell.lstrip().startswith(tuple("=+-@")) and not QUANTITY.fullmatch(cell) else cell
+
+
 def cells(points: Sequence[Point]) -> dict[int, dict[str, str]]:
     """The swept values of each point as tables have them, by column.
 

@@ -6,22 +6,21 @@
 from __future__ import annotations
 
 import math
-from collections import Counter
-from typing import Iterable, Iterator, NamedTuple, Sequence
+from typing import Iterable, Iterator, NamedTuple
 
 import pandas as pd
 
 from .._base.quantities import half_width, mean_of
-from .._base.text import amount, clipped, listed, noun
+from .._base.text import amount, noun
 from .._measured.caliper_report import CaliperReport, Round
 from .._measured.peer_log import TICK, PeerLog
+from .._measured.rounds import list_some, pair_rounds
 
 TOLERANCE = 0.1  # the error up to which a figure is close, as on the pages about accuracy
 FAILURE_TOLERANCE = 0.01  # the difference up to which two failure rates are close, whatever their ratio
 RATE_STEP = 0.1  # [1/s]: Caliper writes rates with one decimal
 PAUSE = 5  # times the median interval between blocks: a longer interval is a pause between rounds
 DIFFERENT = ("higher", "lower")  # verdicts
-MOST_NAMES = 8  # in a note
 
 
 class Kind(NamedTuple):
@@ -93,20 +92,10 @@ def _error(simulated: float, measured: float) -> float:
 def of_rounds(report: CaliperReport, caliper: pd.DataFrame) -> Match:
     """@param caliper the rows of caliper.csv for one point"""
     runs = dict(list(caliper.groupby("Name", sort=False)))
-    measured = _by_label(report.rounds)
-    pairs = {label: label for label in measured if label in runs}
-    notes = []
-    if not pairs:
-        pairs = dict(zip(measured, runs))
-        notes.append("No round has the same label on both sides, so rounds are matched by position: "
-                     f"{_some([f'{label} (measured) with {own}' for label, own in pairs.items()])}.")
-    for side, labels in (("report", [label for label in measured if label not in pairs]),
-                         ("simulation", [label for label in runs if label not in pairs.values()])):
-        if labels:
-            notes.append(f"Only the {side} has the {noun(len(labels), 'rounds')} {_some(labels)}.")
+    pairs, notes = pair_rounds(report, list(runs))
     rows, warnings, is_same_load = [], [], True
-    for label, name in pairs.items():
-        own = _rows_of_round(name, measured[label], runs[name])
+    for name, measured in pairs.items():
+        own = _rows_of_round(name, measured, runs[name])
         rows += [row for row in own.values() if not (math.isnan(row.measured) and math.isnan(row.simulated))]
         counts = [getattr(own["succ"], side) + getattr(own["fail"], side) for side in ("measured", "simulated")]
         if own["send_rate"].verdict in DIFFERENT:
@@ -117,19 +106,6 @@ def of_rounds(report: CaliperReport, caliper: pd.DataFrame) -> Match:
             warnings.append(f"the load differs: {name} has {counts[1]:,.0f} transactions in the simulation and "
                             f"{counts[0]:,.0f} in the measurement")
     return Match(rows, notes, warnings, bool(is_same_load))
-
-
-def _by_label(rounds: Sequence[Round]) -> dict[str, Round]:
-    """Later rounds with the same label are numbered as the simulator numbers them: get, get-2."""
-    found: dict[str, Round] = {}
-    written, numbers = {own.name for own in rounds}, Counter[str]()
-    for own in rounds:
-        label = own.name
-        while label in found or label != own.name and label in written:
-            numbers[own.name] += 1
-            label = f"{own.name}-{numbers[own.name] + 1}"
-        found[label] = own
-    return found
 
 
 def _rows_of_round(name: str, measured: Round, runs: pd.DataFrame) -> dict[str, Row]:
@@ -153,13 +129,13 @@ def of_blocks(log: PeerLog, blocks: pd.DataFrame) -> Match:
     channels = [list(own["channel"].unique()) for own in (measured, blocks)]
     if shared := [channel for channel in channels[0] if channel in channels[1]]:
         groups = [(name, measured[measured["channel"] == name], blocks[blocks["channel"] == name]) for name in shared]
-        notes += [f"Only the {side} has the {noun(len(names), 'channels')} {_some(names)}."
+        notes += [f"Only the {side} has the {noun(len(names), 'channels')} {list_some(names)}."
                   for side, own in zip(("log", "simulation"), channels)
                   if (names := [name for name in own if name not in shared])]
     else:
         groups = [(channels[1][0] if len(channels[1]) == 1 else "all channels", measured, blocks)]
-        notes.append(f"No channel has the same name on both sides, so all blocks of {_some(channels[0])} (measured) "
-                     f"are compared with all blocks of {_some(channels[1])}.")
+        notes.append(f"No channel has the same name on both sides, so all blocks of {list_some(channels[0])} "
+                     f"(measured) are compared with all blocks of {list_some(channels[1])}.")
     if "validation_s" not in blocks or blocks["validation_s"].isna().all():
         notes.append("This result is from an earlier release, whose blocks.csv has no validation and commit times. "
                      "Run the scenario again to compare them.")
@@ -198,9 +174,3 @@ def _rate(blocks: pd.DataFrame, clock: str) -> float:
 def _differs(what: str, row: Row) -> str:
     return (f"the load differs: {what} is {amount(row.simulated, row.unit)} in the simulation and "
             f"{amount(row.measured, row.unit)} in the measurement")
-
-
-def _some(names: Sequence[str]) -> str:
-    """Names from a user's file, without control characters."""
-    shown = [clipped("".join(filter(str.isprintable, name))) for name in names[:MOST_NAMES]]
-    return listed([*shown, *[f"{len(names) - MOST_NAMES} more"] * (len(names) > MOST_NAMES)])

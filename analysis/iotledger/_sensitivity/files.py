@@ -13,7 +13,7 @@ from urllib.parse import quote
 
 import pandas as pd
 
-from .._base.points import QUANTITY
+from .._base.points import as_text_cell
 from .._base.text import noun, percent
 from .._figures import panels, report_page
 from .._figures.report_page import Fact, Opening, Section
@@ -46,7 +46,7 @@ def table_of(findings: Findings) -> pd.DataFrame:
 def write(out: Path, findings: Findings, name: str, scenario_yaml: str, trust: Trust) -> None:
     """Writes each file whole or not at all. @param name, scenario_yaml of the baseline"""
     table = table_of(findings)
-    table = table.assign(**{column: table[column].map(_as_text) for column in table.select_dtypes(object)})
+    table = table.assign(**{column: table[column].map(as_text_cell) for column in table.select_dtypes(object)})
     merge.write_text(out / TABLE, table.to_csv(index=False, float_format="%.10g", lineterminator="\n"))
     tornado_plot.draw(findings.main).savefig(out / f"{PLOT}.part", format="png")
     (out / f"{PLOT}.part").replace(out / PLOT)
@@ -76,8 +76,3 @@ def _section(tornado: Tornado, place: int, note: str = "") -> Section:
     return Section(f"{tornado.figure.label}: {wording.tell_value(tornado, tornado.value)}", note, plots,
                    tornado_plot.LEGEND, is_wide=True, tables=[
                        replace(own, heading=f"Table of the {own.head[0]}", is_folded=place > 0) for own in tables])
-
-
-def _as_text(cell: str) -> str:
-    """Keeps a spreadsheet from taking a user's text for a formula."""
-    return f"'{cell}" if cell.lstrip().startswith(tuple("=+-@")) and not QUANTITY.fullmatch(cell) else cell

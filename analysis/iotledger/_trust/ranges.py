@@ -69,11 +69,15 @@ def of_scenario(scenario: Tree, nodes: Nodes | None = None) -> Properties:
 
 
 def loads(tables: Tables) -> dict[int, Properties]:
-    """The load of each point's ledger: the means of the round with the most, and of all blocks."""
+    """The load of each point's ledger: the means of the reported round with the most, and of all blocks."""
     found: dict[int, Properties] = {}
     rows = tables.transactions
     rows = rows.loc[(rows["kind"] == "write") & rows["committed_s"].notna(),
                     ["point", "run", "round", "submit_s", "committed_s", "envelope_bytes"]]
+    preparing = {own["label"] for point in tables.points for own in entries_of(
+        (tables.scenario(point.number).get("workload") or {}).get("rounds")) if own.get("report") is False}
+    if (is_reported := ~rows["round"].isin(list(map(str, preparing)))).any():
+        rows = rows[is_reported]
     if rows.empty:
         return found
     rounds = rows.groupby(["point", "run", "round"])

@@ -21,7 +21,7 @@ from .validation_runs import ROUND, RunsError
 
 MEASURED = Path(__file__).with_name("fabric-3-runs")
 COSTS = "epyc-2-core-3.1"
-# The experiments that tools/fit_fabric_3.py reads.
+# The experiments that `calibrate --fabric` fits.
 FITTED = ("leveldb-create-k1", "leveldb-create-k10", "raft4-50tps", "raft4-full1-k40", "raft4-k100",
           "alt-raft4-full100", "bft4-lone", "bft7-lone", "bft4-500ms-100-50tps", "bft4-d25-k100", "bft4-full1-k40",
           "bft4-full100-k300", "bft7-k100")
@@ -36,7 +36,7 @@ KINDS = {**dict.fromkeys(("orderers", "maxmessagecount", "in_flight", "n"), COUN
     "submit_ms", "tx_per_block", "tx_per_block_max", "envelope_bytes", "block_bytes", "metadata_bytes_peer",
     "signatures", "leader_decided_p50_ms", "bytes_among_orderers", "bytes_peers_to_orderers", "bytes_orderers_to_peers",
     "cpu_leader_s", "cpu_follower_s", "cpu_peer_s", "cpu_chaincode_s", "cpu_client_s", "cpu_window_s",
-    "other_cores", "first_block_s"), NUMBER)}
+    "other_cores", "first_block_s", "validate_ms", "commit_ms"), NUMBER)}
 KEYS = {"fabric.BatchTimeout": "batchtimeout",
         **{f"fabric.BatchSize.{name}": name.lower()
            for name in ("MaxMessageCount", "AbsoluteMaxBytes", "PreferredMaxBytes")},

@@ -6,8 +6,7 @@
 from __future__ import annotations
 
 import math
-import re
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Container, Mapping
 
@@ -16,17 +15,19 @@ import pandas as pd
 from .._base.places import SCENARIOS
 from .._base.saved_table import COUNT, NUMBER, RATE, NoHeader, Row, SavedTable, TableError
 from .._runs.scenario import Scenario
+from .testbed import Testbed
 
 MEASURED = Path(__file__).with_name("fabric-runs")
 SCENARIO = SCENARIOS / "fabric-validation.yaml"
 COLUMNS = ("op", "mode", "batch_timeout", "preferred_bytes", "max_msg_count", "in_flight", "conns",
            "n")  # what was run; all others are what came out, or the run's name and use
+TESTBED = "testbed.yaml"  # a folder without it is taken to be of the first testbed
 ROUND = "measured"
 ORDERERS = ("orderer1", "orderer2", "orderer3")
 PEERS = ("peer1.org1", "peer2.org1", "peer1.org2", "peer2.org2")
 # The columns of numbers that are simulated or compared.
 KINDS = {**dict.fromkeys(("max_msg_count", "in_flight", "conns", "n", "blocks"), COUNT),
-         "tps": RATE, "tx_per_block": NUMBER, "core_speed": NUMBER,
+         "tps": RATE, "tx_per_block": NUMBER, "core_speed": NUMBER, "validate_ms": NUMBER, "commit_ms": NUMBER,
          **dict.fromkeys(("batch_timeout", "lat_mean", "lat_p50", "lat_p95", "endorse_mean", "submit_mean",
                           "commit_wait_mean", "cpu_client", "cpu_cc_total",
                           *(f"cpu_{name}" for name in (*ORDERERS, *PEERS))), "s"),
@@ -36,15 +37,6 @@ BATCHES = {"fabric.BatchTimeout": "batch_timeout", "fabric.BatchSize.PreferredMa
            "fabric.BatchSize.MaxMessageCount": "max_msg_count"}
 BY_KEY = {**BATCHES, "name": "config", "workload.clients": "conns", "workload.rounds": "n",
           "workload.rounds[].txNumber": "n", "hosts.testbed.speed": "core_speed"}  # the column that sets a key
-# A frame passes two links, each with a program that holds it for 8 ms and works on the same two cores:
-# VDE's switch and wirefilter took 31 us of core-time for each frame on each link, on cores that are 0.85
-# times as fast as the profile's (doc/fabric-validation.rst).
-WAN = {"network.link.delay": "8ms", "network.link.delayCost": "26us", "network.mtu": 1500}
-# In the runs of these names the client's process had a lower priority than the nodes' (README of the
-# runs); how much lower is not known. Of 0, 3, 5, 7 and 10, with 5 the stages of the fit run
-# b-timeout-2s are as long as measured.
-NICE_RUNS = re.compile(r"b-|d-count-100$")
-NICENESS = 5
 READ_REQUESTS = 100  # that there are to be read: 10 of each identity
 
 # What the runs call an operation, the scenario's name for it, and what is there before.
@@ -73,6 +65,7 @@ class Run:
     use: str
     row: Mapping[str, Any]
     largest_block: float  # transactions; NaN: not known
+    settings: Mapping[str, Any] = field(default_factory=dict)  # keys of the scenario that its testbed sets
 
     @property
     def operation(self) -> str:
@@ -101,8 +94,9 @@ def read_runs(folder: Path) -> list[Run]:
     runs: dict[str, Run] = {}
     try:
         table = SavedTable(path, COLUMNS, KINDS)
+        testbed = Testbed(next(own for own in (folder / TESTBED, MEASURED / TESTBED) if own.exists()), SCENARIO)
         for number, row in enumerate(table.rows, 2):
-            run = _read_run(folder, table, row, f"row-{number}", runs)
+            run = _read_run(folder, table, row, f"row-{number}", runs, testbed)
             runs[run.name] = run
             try:
                 make_scenario(run)
@@ -118,7 +112,7 @@ def read_runs(folder: Path) -> list[Run]:
     return list(runs.values())
 
 
-def _read_run(folder: Path, table: SavedTable, row: Row, unnamed: str, others: Container[str]) -> Run:
+def _read_run(folder: Path, table: SavedTable, row: Row, unnamed: str, others: Container[str], testbed: Testbed) -> Run:
     values: dict[str, Any] = {column: table.number(row, column) if column in KINDS else row.cells.get(column, math.nan)
                               for column in table.columns if column}
     for column, known in (("op", OPERATIONS), ("mode", ("lan", "wan")), ("use", ("check", "fit"))):
@@ -136,7 +130,8 @@ def _read_run(folder: Path, table: SavedTable, row: Row, unnamed: str, others: C
     while name in others:  # runs may have been repeated
         copies += 1
         name = f"{config}-{copies}"
-    return Run(name, values["use"], values, _largest_block(folder / f"{config}.csv") if copies == 1 else math.nan)
+    return Run(name, values["use"], values, _largest_block(folder / f"{config}.csv") if copies == 1 else math.nan,
+               testbed.get_settings(values["mode"], name))
 
 
 def _largest_block(path: Path) -> float:
@@ -157,11 +152,8 @@ def make_scenario(run: Run, base: Path = SCENARIO) -> Scenario:
             scenario.set(key, f"{value:.9f}s" if KINDS[column] == "s" else int(value))
     if not pd.isna(speed := row.get("core_speed", math.nan)):
         scenario.set("hosts.testbed.speed", float(speed))
-    if row["mode"] == "wan":
-        for key, value in WAN.items():
-            scenario.set(key, value)
-    if NICE_RUNS.match(run.name):
-        scenario.set("workload.niceness", NICENESS)
+    for key, value in run.settings.items():
+        scenario.set(key, value)
     scenario.set("name", run.name)
     scenario.set("workload.clients", int(row["conns"]))
     scenario.set("workload.rounds", _rounds(run))

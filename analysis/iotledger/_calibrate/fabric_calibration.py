@@ -1,0 +1,101 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`calibrate --fabric`: fits a cost profile to measurements of a real network (doc/calibrate.rst)."""
+
+from __future__ import annotations
+
+import tempfile
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any, Callable, Sequence
+
+import numpy as np
+import pandas as pd
+
+from .._base.points import parse_quantity
+from .._base.text import amount, clipped, listed
+from .._store import accuracy
+from . import fabric_fit
+from .fabric_costs import COSTS
+from .fabric_loads import Load, Use
+from .fabric_profile import Profile
+from .fabric_trials import Trials
+
+OTHER_LOAD = 1.25  # ratio of a simulated and a measured count or rate from which the scenario has another load
+POOR = 0.25  # error of a fitted figure that is worth a warning
+
+
+@dataclass(frozen=True)
+class Calibration:
+    """The outcome of a fit."""
+
+    start: Profile
+    fit: fabric_fit.Fit
+    # A row for each figure: load, figure, use, unit, measured; simulated `before` and `after` the fit; and their errors
+    # `error_before` and `error_after`, as simulated / measured - 1.
+    figures: pd.DataFrame
+    range: dict[str, Any]  # as in a profile's `measured`
+    warnings: Sequence[str]
+
+    def select(self, use: Use) -> pd.DataFrame:
+        """The figures of one use that the simulation has too."""
+        return self.figures[self.figures["use"] == use.value].dropna(subset=["before", "after"])
+
+    def to_profile(self, output: Path, setup: str) -> str:
+        """The text of the fitted profile. @param setup what was measured, in a few words"""
+        errors = self.select(Use.HELD_OUT)["error_after"]
+        error = {"error": accuracy.error_of(errors, of="measurements that were kept out of the fit")} if len(
+            errors) else {}
+        return self.start.to_text(self.fit.changes, output, setup, {**error, "range": self.range})
+
+
+def calibrate(loads: Sequence[Load], start: Profile, jobs: int | None,
+              progress: Callable[[str, float], None]) -> Calibration:
+    """@param progress is told of each step, and of the share of the work that is done
+    @throws ValueError if nothing can be fitted; SweepError, SweepInterrupted
+    """
+    figures = [figure for load in loads for figure in load.figures]
+    if not any(load.has(Use.FITTED) for load in loads):
+        raise ValueError("expected a measurement that can be fitted, got only held-out ones")
+    shares = np.linspace(0, 1, fabric_fit.STEPS + 3)
+    lowest_delay = min(-1e3 * (min(map(_get_link_delay, loads)) + start.delay), 0)  # no link gets a negative delay
+    with tempfile.TemporaryDirectory(prefix="iot-ledger-fit-") as folder:
+        trials = Trials(loads, start, Path(folder), jobs)
+        progress(f"simulating with {start.title}", 0)
+        before = trials.evaluate(np.zeros(len(COSTS)))
+        fit = fabric_fit.fit(figures, trials, lowest_delay,
+                             lambda step: progress(f"fitting, step {step} of at most {fabric_fit.STEPS}", shares[step]))
+        progress("simulating with the fitted costs", shares[-2])
+        after = trials.evaluate(fit.changes)
+    table = pd.DataFrame([(load.name, own.name, own.use.value, own.unit, own.value) for load in loads
+                          for own in load.figures], columns=["load", "figure", "use", "unit", "measured"])
+    table = table.assign(before=before, after=after, error_before=before / table["measured"] - 1,
+                         error_after=after / table["measured"] - 1)
+    return Calibration(start, fit, table, trials.range, [*trials.notes, *_check(table)])
+
+
+def _get_link_delay(load: Load) -> float:
+    """[s]; 0 if a link profile sets it."""
+    try:
+        return (parse_quantity(load.scenario.get("network.link.delay")) or (0.0,))[0]
+    except KeyError:
+        return 0.0
+
+
+def _check(figures: pd.DataFrame) -> list[str]:
+    """Signs that a scenario does not describe the measured network."""
+    warnings = []
+    for load, rows in figures.groupby("load", sort=False):
+        of_load = rows[(rows["use"] == Use.LOAD.value) & (np.abs(np.log(np.maximum(rows["error_after"] + 1, 1e-9)))
+                                                          > np.log(OTHER_LOAD))]
+        if len(of_load):
+            differences = [f"{row.figure} is {amount(row.measured, row.unit)} measured and "
+                           f"{amount(row.after, row.unit)} simulated" for row in of_load.itertuples()]
+            warnings.append(f"{load} does not seem to describe the measured load, so the fit may be wrong: "
+                            f"{clipped('; '.join(differences))}")
+        fitted = rows[rows["use"] == Use.FITTED.value]
+        if missing := list(fitted.loc[fitted["before"].isna(), "figure"]):
+            warnings.append(f"the simulation of {load} has no {clipped(listed(missing, 'or'))}, so the fit leaves that "
+                            "out; check the scenario's operations and workload.sdk")
+    return warnings

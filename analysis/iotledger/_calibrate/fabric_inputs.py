@@ -1,0 +1,61 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Makes a load of a scenario and of the logs and reports that a real network wrote under its workload."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Collection, Sequence
+
+from .._base.points import yaml_value
+from .._measured.caliper_report import CaliperReport, Round
+from .._measured.files import read_measurement
+from .._measured.peer_log import PeerLog
+from .._measured.rounds import pair_rounds
+from .._runs.scenario import Scenario
+from .fabric_loads import Load, Simulated, Use
+from .fabric_log_figures import FEWEST, LogFigures
+from .fabric_round_figures import RoundFigures
+
+
+def read_load(name: str, scenario: Scenario, paths: Sequence[Path], held_out: Collection[str] | None,
+              notes: list[str]) -> tuple[Load, list[str]]:
+    """@param name of the scenario's file @param held_out as RoundFigures has it @param notes gets warnings
+    @return the load, and the labels of the report's rounds
+    @throws ValueError in one line
+    """
+    if not scenario.has("fabric"):
+        raise ValueError(f"{name}: expected a scenario with the section fabric")
+    if scenario.axes:
+        notes.append(f"{name}: the sweep is ignored; the fit uses the values outside the section sweep")
+    scenario = scenario.at_point({})
+    files = [read_measurement(path) for path in dict.fromkeys(paths)]
+    notes += [note for file in files for note in file.notes]
+    logs = [file for file in files if isinstance(file, PeerLog)]
+    reports = [file for file in files if isinstance(file, CaliperReport)]
+    if len(reports) > 1:
+        raise ValueError(f"{reports[1].path}: expected one Caliper report for each --fabric, got a second")
+    of_logs = LogFigures(logs) if logs else None
+    if of_logs and not any(figure.use == Use.FITTED for figure in of_logs.figures):
+        raise ValueError(f"{logs[0].path}: expected at least {FEWEST + 1} blocks or calls of an application chaincode")
+    of_rounds = RoundFigures(_pair(reports[0], name, scenario, notes), held_out, not logs) if reports else None
+    if of_rounds and not of_rounds.figures:
+        raise ValueError(f"{reports[0].path}: expected a round with successful transactions, got none")
+
+    def measure(folder: Path, is_shortened: bool) -> Simulated:
+        return {**(of_logs.measure(folder) if of_logs else {}),
+                **(of_rounds.measure(folder, is_shortened) if of_rounds else {})}
+
+    figures = [figure for own in (of_logs, of_rounds) if own for figure in own.figures]
+    return (Load(scenario.name, scenario.set("results.peerLogs", bool(logs)), figures, measure),
+            [own.name for report in reports for own in report.rounds])
+
+
+def _pair(report: CaliperReport, name: str, scenario: Scenario, notes: list[str]) -> dict[str, Round]:
+    rounds = yaml_value(scenario.to_yaml()).get("workload", {}).get("rounds") or ()
+    if not (labels := [str(own["label"]) for own in rounds if own.get("report", True)]):
+        raise ValueError(f"{name}: workload.rounds: expected the rounds of {report.path}, got none")
+    pairs, own = pair_rounds(report, labels)
+    notes += [f"{report.path}: {note}" for note in own]
+    return pairs

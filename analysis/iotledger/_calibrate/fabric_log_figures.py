@@ -1,0 +1,142 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The figures of peers' logs. Real and simulated logs go through the same reader and the same arithmetic.
+
+A few long stalls, such as garbage collections, can decide the mean of a short log. So the fit relies on typical
+durations: means without the slowest quarter.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import itertools
+import math
+from pathlib import Path
+from typing import Iterator, Sequence
+
+import numpy as np
+import pandas as pd
+
+from .._measured.files import MeasurementError
+from .._measured.peer_log import TICK, PeerLog, read_peer_log
+from .fabric_loads import Figure, Simulated, Use
+
+HELD_OUT = 3  # every third block, chaincode execution and call is kept out of the fit
+ROUNDED_OFF = TICK / 2  # [s] that a duration loses on average if it is rounded down to whole milliseconds
+# Shares by which a typical and a mean duration are expected to be off although the costs are right; our judgement.
+MODEL_ERRORS = {"typical": 0.05, "mean": 0.2}
+TYPICAL = 0.75  # share of the durations that are typical
+DEPENDENCE = 3  # calls that are close in time wait for the same things, so this many count as one sample
+FEWEST = 3  # samples of a figure
+FEWEST_OF_SIZE = 12  # small blocks, and large ones, if they are to be separate figures
+LEAST_VARIATION = 0.05  # of the sizes of blocks, as a share of their mean, from which they show a slope
+STAGES = {"validation_s": "validation", "commit_s": "commit"}
+METHODS = ("Endorse", "Submit", "Evaluate", "ProcessProposal")  # CommitStatus mostly waits for the batch timeout
+BLOCK_SIZE = "transactions per block"
+
+
+class LogFigures:
+    """The mean durations in some real logs."""
+
+    def __init__(self, logs: Sequence[PeerLog]):
+        blocks, durations = _join(logs)
+        self.figures: list[Figure] = []
+        # For each figure of blocks: the column, the statistic and the mean transactions per block.
+        self._blocks: dict[tuple[str, Use], tuple[str, str, float]] = {}
+        for size, own in _by_size(blocks):
+            for use, part in _split(own, own.groupby(["channel", "number"]).ngroup()):
+                for (column, stage), statistic in itertools.product(STAGES.items(), MODEL_ERRORS):
+                    self._add_blocks(f"{stage} per {size}block, {statistic}", use, part, column, statistic)
+        for name, own in durations.items():
+            for use, part in _split(own, pd.Series(np.arange(len(own)), own.index)):
+                if len(part) >= FEWEST:
+                    typical = part[_is_typical(part)]
+                    self._add(name, use, typical.mean(), typical.std(), len(typical) / DEPENDENCE, "typical")
+        if len(blocks):
+            self.figures.append(Figure(BLOCK_SIZE, Use.LOAD, blocks["transactions"].mean(), ""))
+
+    def measure(self, folder: Path) -> Simulated:
+        """The same figures of a simulated run."""
+        logs = []
+        for path in sorted(folder.glob("peer-logs/*.log")):
+            with contextlib.suppress(MeasurementError):  # a peer may have had nothing to do
+                logs.append(read_peer_log(path))
+        blocks, durations = _join(logs)
+        found = {(name, use): float(own[_is_typical(own)].mean()) for name, own in durations.items() for use in Use}
+        if len(blocks):
+            found[BLOCK_SIZE, Use.LOAD] = blocks["transactions"].mean()
+            found.update({key: _at_size(_select(blocks, column, statistic), column, size)
+                          for key, (column, statistic, size) in self._blocks.items()})
+        return found
+
+    def _add_blocks(self, name: str, use: Use, blocks: pd.DataFrame, column: str, statistic: str) -> None:
+        if blocks[column].count() >= FEWEST:
+            blocks = _select(blocks, column, statistic)
+            sizes, times = blocks["transactions"], blocks[column]
+            self._blocks[name, use] = column, statistic, sizes.mean()
+            self._add(name, use, times.mean(), (times - _get_slope(sizes, times) * sizes).std(), len(blocks), statistic)
+
+    def _add(self, name: str, use: Use, mean: float, deviation: float, samples: float, statistic: str) -> None:
+        if mean > 0:
+            chance = deviation / mean / math.sqrt(samples)
+            self.figures.append(Figure(name, use, mean, "s", math.hypot(chance, MODEL_ERRORS[statistic])))
+
+
+def _join(logs: Sequence[PeerLog]) -> tuple[pd.DataFrame, dict[str, pd.Series]]:
+    """The blocks of some logs, and the other durations [s] by the name of their figure."""
+    if not logs:
+        return pd.DataFrame(), {}
+    own = [log.application() for log in logs]
+    blocks, chaincode, calls = (pd.concat([getattr(log, table) for log in own], ignore_index=True)
+                                for table in ("blocks", "chaincode", "calls"))
+    blocks = blocks[blocks["transactions"] > 0]
+    durations = {"chaincode execution": chaincode["duration_s"] + ROUNDED_OFF,
+                 **{f"{method} call": calls.loc[calls["method"] == method, "duration_s"] for method in METHODS}}
+    return (blocks.assign(**{column: blocks[column] + ROUNDED_OFF for column in STAGES}),
+            {f"{name}, typical": times for name, times in durations.items() if len(times)})
+
+
+def _by_size(blocks: pd.DataFrame) -> list[tuple[str, pd.DataFrame]]:
+    """Small and large blocks, if their sizes differ enough to tell a cost per block from one per transaction."""
+    sizes = blocks["transactions"]
+    is_small = sizes <= np.exp(np.log(sizes.astype(float)).mean())
+    small, large = blocks[is_small], blocks[~is_small]
+    if min(len(small), len(large)) < FEWEST_OF_SIZE or sizes[~is_small].mean() < 2 * sizes[is_small].mean():
+        return [("", blocks)] if len(blocks) else []
+    return [("small ", small), ("large ", large)]
+
+
+def _split(rows: pd.DataFrame | pd.Series, numbers: pd.Series) -> Iterator[tuple[Use, pd.DataFrame | pd.Series]]:
+    is_held_out = numbers % HELD_OUT == HELD_OUT - 1
+    yield Use.FITTED, rows[~is_held_out]
+    yield Use.HELD_OUT, rows[is_held_out]
+
+
+def _is_typical(values: pd.Series) -> pd.Series:
+    return values.rank(method="first") <= math.ceil(TYPICAL * len(values))
+
+
+def _select(blocks: pd.DataFrame, column: str, statistic: str) -> pd.DataFrame:
+    """The blocks that have a duration. Typical ones exclude those that are slowest for their size."""
+    blocks = blocks.dropna(subset=[column])
+    if statistic == "mean":
+        return blocks
+    sizes, times = np.log(blocks["transactions"].astype(float)), np.log(blocks[column])
+    return blocks[_is_typical(times - _get_slope(sizes, times) * sizes)]
+
+
+def _get_slope(sizes: pd.Series, times: pd.Series) -> float:
+    return float(sizes.cov(times) / sizes.var()) if sizes.nunique() > 1 else 0.0
+
+
+def _at_size(blocks: pd.DataFrame, column: str, size: float) -> float:
+    """The mean duration [s] for a block of this size, by a line through the blocks that are nearest to it in size."""
+    sizes, times = (blocks[name].to_numpy(float) for name in ("transactions", column))
+    weights = np.exp(-np.log(sizes / size)**2)
+    mean_size, mean_time = (np.average(own, weights=weights) for own in (sizes, times))
+    variance = np.average((sizes - mean_size)**2, weights=weights)
+    if variance < (LEAST_VARIATION * mean_size)**2:
+        return float(mean_time)
+    slope = np.average((sizes - mean_size) * (times - mean_time), weights=weights) / variance
+    return float(mean_time + np.clip(slope, 0, mean_time / mean_size) * (size - mean_size))

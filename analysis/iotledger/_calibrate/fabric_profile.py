@@ -1,0 +1,101 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Reads the cost profile that a fit starts from, and writes the fitted one (helper/fabric/fabric-cost-profile.h)."""
+
+from __future__ import annotations
+
+import codecs
+import itertools
+import math
+from pathlib import Path
+from typing import Any, Mapping
+
+import numpy as np
+import yaml
+
+from .._base.points import parse_quantity, yaml_text, yaml_value
+from .fabric_costs import COSTS, DELAY, WAKING, Vector
+
+LEAST, MOST = 0.01, 100.0  # of a factor in a profile
+OF_WAKING = ("WakeUpCost", "SleepCost", "ColdCost")  # in the section process
+HEAD = """\
+# CPU and disk times of a Hyperledger Fabric network, written by `iot-ledger calibrate --fabric`. The sections `factors`
+# and `network` were fitted, as were the costs of waking up in `process`; `measured` gives the error of the fit.
+# All other values are {origin}.
+"""
+
+
+class Profile:
+    """A cost profile, or the built-in costs."""
+
+    def __init__(self, path: Path | None):
+        """@param path of a profile that the simulator has accepted; None: the built-in costs"""
+        self.path = path
+        text = _read(path) if path else "{}"
+        self._head = "".join(itertools.takewhile(lambda line: line.startswith("#"), text.splitlines(keepends=True)))
+        try:
+            self._keys: dict[str, Any] = yaml_value(text)
+        except yaml.YAMLError as error:  # the simulator's parser is more lenient
+            raise ValueError(f"{path}: expected valid YAML, got {' '.join(str(error).split())}") from None
+        factors = self._keys.get("factors") or {}
+        self._factors = np.array([_to_number(factors.get(cost.name.title(), 1)) for cost in COSTS[:WAKING]])
+        self.delay = _to_number((self._keys.get("network") or {}).get("AddedDelay", 0))  # [s]
+
+    @property
+    def title(self) -> str:
+        """How a sentence calls it."""
+        return f"the profile {self._keys['name']}" if self.path else "the built-in costs"
+
+    def to_text(self, changes: Vector, output: Path | None = None, setup: str = "a real network",
+                measured: Mapping[str, Any] | None = None) -> str:
+        """The profile with these changes.
+
+        @param output its file. If that is the starting profile, its comment, name and descriptions stay
+        @param setup what was measured @param measured the keys `error` and `range` of that section
+        """
+        keys, head = dict(self._keys), self._head
+        if not (output and self.path and output.resolve() == self.path.resolve()):
+            head = HEAD.format(origin="those of the starting profile" if self.path else "the built-in defaults")
+            keys = {**{key: "" for key in ("name", "description", "library")}, **keys,
+                    "name": output.stem if output else "trial", "description": setup,
+                    "library": f"fitted, starting from {self.title}", "measured": {}}
+        texts = {key: value for key, value in (keys.pop("measured", None) or {}).items()
+                 if key not in ("error", "range")}
+        if changes[WAKING] and "process" in keys:
+            keys["process"] = {name: _scale(value, math.exp(changes[WAKING])) if name in OF_WAKING else value
+                               for name, value in keys["process"].items()}
+        factors = np.clip(self._factors * np.exp(changes[:WAKING]), LEAST, MOST)
+        keys["factors"] = {cost.name.title(): float(f"{factor:.3g}") for cost, factor in zip(COSTS, factors)}
+        keys["network"] = {"AddedDelay": f"{round(1e6 * self.delay + 1e3 * changes[DELAY])}us"}
+        if measured is not None:
+            keys["measured"] = {"setup": setup, **texts, **measured}
+        return head + "".join(
+            f"{key}:\n" + "".join(f"  {name}: {yaml_text(own)}\n" for name, own in value.items())
+            if isinstance(value, dict) and value else f"{key}: {yaml_text(value)}\n" for key, value in keys.items())
+
+
+def is_profile(path: Path) -> bool:
+    """Whether a file is a Fabric cost profile, or empty."""
+    try:
+        keys = yaml_value(_read(path))
+    except (yaml.YAMLError, ValueError):
+        return False
+    return keys is None or isinstance(keys, dict) and {"name", "library"} <= set(keys) and "operations" not in keys
+
+
+def _read(path: Path) -> str:
+    content = path.read_bytes()
+    is_wide = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+    return content.decode("utf-16" if is_wide else "utf-8-sig", errors="replace")
+
+
+def _scale(value: Any, factor: float) -> Any:
+    """A time, or a time for each role, multiplied."""
+    if isinstance(value, dict):
+        return {role: _scale(own, factor) for role, own in value.items()}
+    return f"{round(1e6 * _to_number(value) * factor)}us"
+
+
+def _to_number(value: Any) -> float:
+    return (parse_quantity(value) or (math.nan,))[0]

@@ -1,0 +1,99 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The figures of a Caliper report."""
+
+from __future__ import annotations
+
+import math
+from pathlib import Path
+from typing import Collection, Mapping
+
+import numpy as np
+import pandas as pd
+
+from .._measured.caliper_report import Round
+from .fabric_loads import Figure, Simulated, Use
+
+MODEL_ERROR = 0.03  # share by which a round's figure is expected to be off although the costs are right; our judgement
+HELD_OUT = 3  # of so many rounds, the second is kept out of the fit
+FEWEST_STEPS = 3  # a latency is compared with the simulation only if it is so many times the report's resolution
+GROWTH = 1.25  # of the mean latency from one third of a round to the next, from which the round is overloaded
+COLUMNS = {"mean latency": "Avg Latency (s)", "maximum latency": "Max Latency (s)",
+           "minimum latency": "Min Latency (s)", "throughput": "Throughput (TPS)", "send rate": "Send Rate (TPS)"}
+
+
+class RoundFigures:
+    """The latency and the throughput of each round of a real report."""
+
+    def __init__(self, rounds: Mapping[str, Round], held_out: Collection[str] | None, is_alone: bool):
+        """@param rounds of the report, by the labels of the simulated ones
+        @param held_out labels in the report of the rounds that are not fitted; None: every third
+        @param is_alone whether there are no other measurements, of which a part could be held out
+        """
+        self.figures: list[Figure] = []
+        self._rounds = {label: own for label, own in rounds.items() if own.succ > 0}
+        for number, (label, own) in enumerate(self._rounds.items()):
+            is_held_out = (own.name in held_out if held_out is not None
+                           else len(self._rounds) >= HELD_OUT and number % HELD_OUT == 1)
+            self._add_round(label, own, Use.HELD_OUT if is_held_out else Use.FITTED)
+        if is_alone and not any(figure.use == Use.HELD_OUT for figure in self.figures):
+            self.figures += [Figure(f"{label}: {name} latency", Use.HELD_OUT, value, "s")
+                             for label, own in self._rounds.items()
+                             for name, value in (("minimum", own.min_latency), ("maximum", own.max_latency))
+                             if value >= FEWEST_STEPS * own.latency_step]
+
+    def measure(self, folder: Path, is_shortened: bool) -> Simulated:
+        """The same figures of a simulated run."""
+        rows = pd.read_csv(folder / "caliper.csv", converters={"Name": str}).set_index("Name")
+        transactions = pd.read_csv(folder / "transactions.csv", converters={"round": str}) if is_shortened else None
+        found = {}
+        for label, real in self._rounds.items():
+            if label not in rows.index:
+                continue  # the run has ended before it
+            row = rows.loc[label]
+            values = {name: float(row[column]) for name, column in COLUMNS.items()}
+            values["success rate"] = row["Succ"] / max(row["Succ"] + row["Fail"], 1)
+            if transactions is not None:
+                values.update(_lengthen(transactions[transactions["round"] == label], _count(real), values))
+            else:
+                values["transactions"] = row["Succ"] + row["Fail"]
+            found.update({(f"{label}: {name}", use): value for name, value in values.items() for use in Use})
+        return found
+
+    def _add_round(self, label: str, real: Round, use: Use) -> None:
+        count = _count(real)
+        if real.avg_latency >= (real.latency_step if use == Use.FITTED else FEWEST_STEPS * real.latency_step) > 0:
+            # The latencies, and the error of rounding, are taken to be uniform over their ranges.
+            spread = np.nan_to_num(min(real.max_latency - real.min_latency, 3 * real.avg_latency))
+            chance = math.hypot(spread / math.sqrt(real.succ), real.latency_step) / math.sqrt(12) / real.avg_latency
+            self.figures.append(Figure(f"{label}: mean latency", use, real.avg_latency, "s",
+                                       math.hypot(chance, MODEL_ERROR)))
+        if real.throughput > 0:
+            self.figures.append(Figure(f"{label}: throughput", use, real.throughput, "1/s",
+                                       math.hypot(1 / math.sqrt(count), MODEL_ERROR)))
+        self.figures += [Figure(f"{label}: {name}", Use.LOAD, value, unit) for name, value, unit in (
+            ("send rate", real.send_rate, "1/s"), ("transactions", count, ""), ("success rate", real.succ / count, ""))
+            if value > 0]
+
+
+def _count(real: Round) -> float:
+    return float(np.nansum([real.succ, real.fail]))
+
+
+def _lengthen(transactions: pd.DataFrame, count: float, short: dict[str, float]) -> dict[str, float]:
+    """Mean latency and throughput of a round of `count` transactions, from those of its shortened simulation.
+
+    The time after the last transaction is sent stays the same, unless the round is overloaded: then latency keeps
+    growing in proportion to the transactions that were sent.
+    """
+    if not 3 <= len(transactions) < count:
+        return {}
+    latencies = transactions.sort_values("submit_s")["latency_s"].to_numpy()
+    first, second, third = (part.mean() for part in np.array_split(latencies, 3))
+    growth = 1.5 * (third - first) if third > GROWTH * second > GROWTH**2 * first else 0.0  # [s] in the short round
+    more = count / len(transactions) - 1
+    sending = transactions["submit_s"].max() - transactions["submit_s"].min()
+    duration = transactions["end_s"].max() - transactions["submit_s"].min() + more * (sending + growth)
+    return {"mean latency": short["mean latency"] + more * growth / 2, "throughput": count / duration,
+            "maximum latency": short["maximum latency"] + more * growth}

@@ -1,0 +1,176 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Simulates the loads of a fit with changed costs, within a budget of CPU time.
+
+The budget counts expected time, not measured time, so a fit gives the same result on every machine.
+"""
+
+from __future__ import annotations
+
+import dataclasses
+import math
+import shutil
+from pathlib import Path
+from typing import Any, Mapping, Sequence
+
+import numpy as np
+import pandas as pd
+
+from .._base.points import expand, expected_seconds, parse_quantity, yaml_value
+from .._results.result import Result
+from .._runs import sweeps
+from .._runs.scenario import Scenario
+from .._trust import ranges
+from .fabric_costs import Vector
+from .fabric_loads import Load, Use
+from .fabric_profile import Profile
+
+# Expected CPU time [s] of all loads: for one set of costs with all repetitions, and for one probe of a slope. A fit has
+# at most seven sets and five times ten probes.
+BUDGET, PROBE_BUDGET = 20.0, 2.0
+FEWEST_REPETITIONS, MOST_REPETITIONS = 2, 12
+VALIDATION_REPETITIONS = 3  # of loads that cannot be shortened; as `reproduce validation` has
+USUAL_PEERS = 4  # for which expected_seconds holds
+# A shortened round keeps so many transactions, so many times those in flight, and so many blocks.
+FEWEST_TRANSACTIONS, FEWEST_TURNS, FEWEST_BLOCKS = 200, 3, 4
+
+
+class Trials:
+    """The loads of a fit. A result has a value for each of their figures, in order; NaN if it has none."""
+
+    def __init__(self, loads: Sequence[Load], profile: Profile, folder: Path, jobs: int | None):
+        """@param folder empty, for the runs"""
+        self._loads, self._profile, self._folder, self._jobs = loads, profile, folder, jobs
+        self._results: dict[tuple[Any, ...], Vector] = {}  # by changes, load and repetitions
+        self._ranges: dict[int, Mapping[str, Any]] = {}
+        self.notes: list[str] = []
+        self._whole = self._fit_budget([load.scenario for load in loads])
+        fitted = [place for place, load in enumerate(loads) if load.has(Use.FITTED)]
+        quick = {place: _at_message_level(self._whole[place]) for place in fitted}
+        share = PROBE_BUDGET / sum(map(_expect, quick.values()))
+        self._probes = {place: _shorten(own, share) for place, own in quick.items()}
+        self._probe_repetitions = int(np.clip(share, 1, MOST_REPETITIONS))
+        self._final = self._repetitions = int(np.clip(BUDGET / sum(map(_expect, self._whole)), FEWEST_REPETITIONS,
+                                                      MOST_REPETITIONS))
+        if not all(load.may_shorten for load in loads):  # there are many, whose errors of chance cancel
+            self._final, self._repetitions = VALIDATION_REPETITIONS, 1
+
+    @property
+    def repetitions(self) -> int:
+        """The runs of a load that `simulate` averages."""
+        return self._repetitions
+
+    @property
+    def range(self) -> dict[str, Any]:
+        """The networks and loads that were simulated, as a profile's `measured.range` has them."""
+        return ranges.join(list(self._ranges.values()))
+
+    def simulate(self, changes: Vector) -> Vector:
+        """The loads that have fitted figures. @throws SweepError, SweepInterrupted"""
+        return self._repeat(changes, list(self._probes), self._repetitions)
+
+    def evaluate(self, changes: Vector) -> Vector:
+        """All loads. @throws SweepError, SweepInterrupted"""
+        return self._repeat(changes, range(len(self._loads)), self._final)
+
+    def probe(self, changes: Sequence[Vector]) -> list[Vector]:
+        """Quick results, of which only the ratios have a meaning. @throws SweepError, SweepInterrupted"""
+        found = iter(self._run([(own, place, scenario) for own in changes for place, scenario in self._probes.items()],
+                               self._probe_repetitions))
+        return [self._join({place: next(found) for place in self._probes}) for _ in changes]
+
+    def _repeat(self, changes: Vector, places: Sequence[int], repetitions: int) -> Vector:
+        keys = {place: (self._profile.to_text(changes), place, repetitions) for place in places}
+        missing = [place for place in places if keys[place] not in self._results]
+        found = self._run([(changes, place, self._whole[place]) for place in missing], repetitions, True)
+        self._results.update(zip((keys[place] for place in missing), found))
+        return self._join({place: self._results[key] for place, key in keys.items()})
+
+    def _join(self, found: Mapping[int, Vector]) -> Vector:
+        return np.concatenate([found.get(place, np.full(len(load.figures), math.nan))
+                               for place, load in enumerate(self._loads)])
+
+    def _run(self, trials: Sequence[tuple[Vector, int, Scenario]], repetitions: int,
+             keeps_range: bool = False) -> list[Vector]:
+        if not trials:
+            return []
+        points, out = [], self._folder / "runs"
+        for number, (changes, _, scenario) in enumerate(trials, 1):
+            costs = self._folder / f"costs-{number}.yaml"
+            costs.write_text(self._profile.to_text(changes), encoding="utf-8")
+            point, = expand(scenario.copy().set("fabric.costs", str(costs)).core)
+            points.append(dataclasses.replace(point, number=number, folder=f"{number:04}"))
+        plan = sweeps.plan_points(points, repetitions, out)
+        with sweeps.locked(out):
+            sweeps.make_runs(plan, sweeps.prepare(plan), self._jobs)
+        found = []
+        for point, (_, place, scenario) in zip(points, trials):
+            load, folders = self._loads[place], sorted((out / point.folder).glob("run*"))
+            is_shortened = scenario.core.transactions < load.scenario.core.transactions
+            runs = [load.measure(folder, is_shortened) for folder in folders]
+            found.append(pd.DataFrame([[run.get(figure.key, math.nan) for figure in load.figures] for run in runs],
+                                      dtype=float).mean().to_numpy())
+            if keeps_range and place not in self._ranges:
+                self._ranges[place] = ranges.of_ledger(Result(folders[0])._tables())
+        shutil.rmtree(out)
+        return found
+
+    def _fit_budget(self, scenarios: list[Scenario]) -> list[Scenario]:
+        """The scenarios at message level, and then shortened, as far as the budget needs it."""
+        def get_share() -> float:
+            return BUDGET / FEWEST_REPETITIONS / sum(map(_expect, scenarios))
+
+        if not all(load.may_shorten for load in self._loads) or get_share() >= 1:
+            return scenarios
+        before = scenarios
+        scenarios = [_at_message_level(own) for own in scenarios]
+        if any(own.get("network.fidelity") != old.get("network.fidelity") for own, old in zip(scenarios, before)):
+            self.notes.append("To save time, the fit simulates whole messages, not packets "
+                              "(network.fidelity: message).")
+        share = get_share()
+        scenarios = [_shorten(own, share) for own in scenarios]
+        whole, short = (sum(own.core.transactions for own in every) for every in (before, scenarios))
+        if short < whole:
+            self.notes.append(f"To save time, the fit simulates about {short:,.0f} of the {whole:,.0f} transactions, "
+                              "and extrapolates each round to its full length.")
+        return scenarios
+
+
+def _expect(scenario: Scenario) -> float:
+    """CPU time [s] of a run."""
+    peers = sum(name.startswith("peer") for name in scenario.core.nodes)
+    return expected_seconds(scenario.core) * max(1.0, peers / USUAL_PEERS)
+
+
+def _at_message_level(scenario: Scenario) -> Scenario:
+    try:
+        return scenario.copy().set("network.fidelity", "message").at_point({})
+    except ValueError:  # something in it needs packets
+        return scenario
+
+
+def _shorten(scenario: Scenario, share: float) -> Scenario:
+    """The scenario with each round cut to about this share. Faults happen at fixed times, so they forbid that."""
+    keys = yaml_value(scenario.to_yaml())
+    rounds = keys.get("workload", {}).get("rounds")
+    if share >= 1 or not rounds or any(_to_number(fault.get("at")) for fault in keys.get("faults") or ()):
+        return scenario
+    fabric = keys["fabric"]
+    timer = _to_number(fabric["SmartBFT"]["RequestBatchMaxInterval"] if fabric["OrdererType"] == "BFT"
+                       else fabric["BatchTimeout"])
+    options = [own.get("rateControl", {}).get("opts") or {} for own in rounds]
+    in_flight = max(_to_number(own.get(name)) for own in options for name in ("slots", "transactionLoad"))
+    per_block = min(timer * max(_to_number(own.get("tps")) for own in options), fabric["BatchSize"]["MaxMessageCount"])
+    # Rounds of the same length get the same length again, because one may read what another has written.
+    fewest = {"txNumber": max(FEWEST_TRANSACTIONS, FEWEST_TURNS * in_flight, FEWEST_BLOCKS * per_block),
+              "txDuration": FEWEST_BLOCKS * max(timer, 1)}
+    for own in rounds:
+        for key, least in fewest.items():
+            if (length := _to_number(own.get(key))) > least:
+                own[key] = math.ceil(max(share * length, least))
+    return scenario.copy().set("workload.rounds", rounds)
+
+
+def _to_number(value: Any) -> float:
+    return (parse_quantity(value) or (0.0,))[0]

@@ -1,0 +1,193 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`calibrate --fabric` with simulated and real networks, and the keys that it fits."""
+
+from pathlib import Path
+
+import iotledger as il
+import pandas as pd
+import pytest
+import yaml
+from iotledger import cli
+from iotledger._base.places import PROFILES
+from iotledger._calibrate import fabric_trials
+from iotledger._measured.peer_log import read_peer_log
+from iotledger.reproduce import validation
+
+EXAMPLE = Path(__file__).resolve().parents[2] / "examples" / "calibrate"
+OF_PEER = ("validation", "commit", "endorsement", "chaincode")
+NETWORK = """
+name: mine
+network: { fidelity: message, transport: tls, topology: { type: star }, link: { rate: 1Gbps, delay: 1ms } }
+fabric: { organizations: 2, orderers: 1, BatchTimeout: 200ms }
+workload:
+  clients: 2
+  rounds: [{ label: create, operation: CreateAsset, txNumber: 150, rateControl: { type: poisson, opts: { tps: 30 } } }]
+"""
+HEAD = "Name,Succ,Fail,Avg Latency (s),Throughput (TPS)\n"
+
+
+def run(settings, out=None):
+    scenario = il.Scenario.parse(NETWORK)
+    for key, value in settings.items():
+        scenario.set(key, value)
+    return il.run(scenario, out=out)
+
+
+@pytest.fixture(name="folder")
+def folder_fixture(tmp_path, monkeypatch):
+    """The current folder, with mine.yaml."""
+    monkeypatch.chdir(tmp_path)
+    Path("mine.yaml").write_text(NETWORK)
+    return tmp_path
+
+
+@pytest.fixture(name="quick")
+def quick_fixture(monkeypatch):
+    monkeypatch.setattr(fabric_trials, "BUDGET", 0.7)
+    monkeypatch.setattr(fabric_trials, "PROBE_BUDGET", 0.4)
+
+
+@pytest.mark.parametrize("costs", ["none", "epyc-2-core"])
+@pytest.mark.parametrize("host, factors", [("peer", OF_PEER), ("orderer", ["ordering"]), ("client", ["client"])])
+def test_doubled_factors_equal_cores_of_half_the_speed(host, factors, costs):
+    slow, scaled = (run({"fabric.costs": costs, "create.txNumber": 20, "network.transport": "tcp",
+                         **own}).transactions["latency_s"].tolist()
+                    for own in ({f"hosts.{host}.speed": 0.5}, {f"fabric.costFactors.{name}": 2 for name in factors}))
+
+    assert scaled == pytest.approx(slow, rel=1e-4)
+
+
+def test_a_profile_scales_the_disk_and_lengthens_the_links(folder):
+    Path("costs.yaml").write_text("name: a\ndescription: b\nlibrary: c\nfactors: { Disk: 5 }\n"
+                                  "network: { AddedDelay: -600us }\n")
+    disk = {"syncLatency": "4400us"}  # ten times the default
+
+    found = run({"fabric.costs": str(folder / "costs.yaml"), "fabric.costFactors.disk": 2}).transactions
+    wanted = run({"network.link.delay": "400us", "hosts.peer.disk": disk, "hosts.orderer.disk": disk}).transactions
+
+    pd.testing.assert_frame_equal(found, wanted)
+
+
+def test_a_simulated_log_has_the_durations_of_the_tables_rounded_down():
+    result = run({"results.peerLogs": True, "fabric.organizations": 1})
+    blocks = result.blocks.set_index("number")
+
+    log = read_peer_log(result.folder / "peer-logs" / "peer1.org1.log").application()
+
+    logged = log.blocks.set_index("number")
+    assert logged["transactions"].sum() == len(log.chaincode) == sum(log.calls["method"] == "Endorse") == 150
+    for column in ("validation_s", "commit_s"):
+        assert (blocks.loc[logged.index, column] - logged[column]).between(0, 0.001, inclusive="left").all()
+    # The client's Endorse also takes a round trip of 4 ms, and its own signature.
+    endorse = (result.transactions["endorsed_s"] - result.transactions["submit_s"]).median()
+    assert 0.004 < endorse - log.calls.loc[log.calls["method"] == "Endorse", "duration_s"].median() < 0.0055
+
+
+@pytest.mark.usefixtures("quick")
+def test_the_costs_of_peers_with_half_the_speed_are_recovered_from_their_log(folder, capsys):
+    real = run({"hosts.peer.speed": 0.5, "results.peerLogs": True, "seed": 7}, folder / "real")
+
+    assert cli.main(["calibrate", "--fabric", "mine.yaml", "real/peer-logs/peer1.org1.log", "real/caliper.csv"]) == 0
+
+    profile = yaml.safe_load(Path("mine-costs.yaml").read_text())
+    assert profile["factors"] == pytest.approx(
+        {**{name.title(): 2 for name in OF_PEER}, "Disk": 1, "Ordering": 1, "Client": 1}, rel=0.1)
+    errors = pd.read_csv("results/calibrate-mine-costs/errors.csv").query("use == 'held out'")
+    assert errors["error_before"].abs().median() > 0.3 and errors["error_after"].abs().median() < 0.1
+    assert profile["measured"]["error"]["median"] == pytest.approx(errors["error_after"].abs().median(), abs=0.001)
+    assert Path("results/calibrate-mine-costs/errors.png").stat().st_size > 10_000
+    assert "To determine client, add a Caliper round" in capsys.readouterr().out
+    fitted = run({"fabric.costs": str(folder / "mine-costs.yaml"), "seed": 7, "fabric.organizations": 2})
+    assert fitted.transactions["latency_s"].mean() == pytest.approx(real.transactions["latency_s"].mean(), rel=0.02)
+    assert "the network of peer1.org1.log" in " ".join(str(fitted.answer.trust).split())
+
+
+@pytest.mark.long
+def test_a_fit_to_one_real_load_predicts_another(folder):
+    assert cli.main(["calibrate", "--fabric", *(str(EXAMPLE / name) for name in (
+        "network.yaml", "peer-10tps.log.gz", "report-10tps.csv"))]) == 0
+
+    result = il.sweep(il.Scenario.load(EXAMPLE / "higher-load.yaml").set("fabric.costs",
+                                                                         str(folder / "network-costs.yaml")))
+
+    errors = pd.concat(il.compare(result, EXAMPLE / name).table for name in (
+        "peer-80tps.log.gz", "report-80tps.csv")).set_index("quantity")["error"]
+    assert errors[["avg_latency", "validation", "commit"]].abs().max() < 0.1
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("quick", "folder")
+def test_a_report_of_another_load_is_warned_of_and_its_labels_stay_text(capsys):
+    Path("mine.yaml").write_text(NETWORK.replace("label: create", "label: 'a$b$'").replace("mine", "'1'"))
+    Path("report.csv").write_text(f"{HEAD}a$b$,1500,0,0.17,29.5\n")
+
+    assert cli.main(["calibrate", "--fabric", "mine.yaml", "report.csv"]) == 0
+
+    printed = capsys.readouterr()
+    assert "a$b$: transactions is 1,500 measured and 150 simulated" in printed.err
+    assert "the error of the profile is not known" in " ".join(printed.out.split())
+    assert "error" not in yaml.safe_load(Path("mine-costs.yaml").read_text())["measured"]
+
+
+@pytest.mark.usefixtures("folder")
+@pytest.mark.parametrize("arguments, message", [
+    ("--fabric mine.yaml", "expected a scenario, followed by a peer's log or a Caliper report"),
+    ("--fabric quickstart report.csv", "expected a scenario with the section fabric"),
+    ("--fabric mine.yaml missing.log", "missing.log"),
+    ("--fabric mine.yaml mine.yaml", "mine.yaml: expected"),
+    ("--fabric mine.yaml failed.csv", "failed.csv: expected a round with successful transactions"),
+    ("--fabric mine.yaml report.csv failed.csv", "expected one Caliper report for each --fabric"),
+    ("--fabric mine.yaml report.csv -o mine.yaml", "expected a new file or a cost profile to replace"),
+    ("--fabric mine.yaml report.csv -o costs.txt", "expected a name that ends in .yaml"),
+    ("--fabric mine.yaml report.csv --hold-out read", "--hold-out: expected none or a round"),
+    ("--fabric mine.yaml report.csv --hold-out create", "got only held-out ones"),
+    ("--fabric mine.yaml report.csv --fabric fabric-validation report.csv", "expected the same profile"),
+    ("--fabric mine.yaml report.csv --broker mosquitto", "--broker: expected no --fabric with it"),
+    ("--hold-out create", "--hold-out: expected --fabric with it"),
+    ("--fabric .", "summary.csv")])
+def test_bad_input_is_refused_in_one_line(arguments, message, capsys):
+    Path("report.csv").write_text(f"{HEAD}create,150,0,0.2,30\n")
+    Path("failed.csv").write_text(f"{HEAD}create,0,150,-,30\n")
+
+    assert cli.main(["calibrate", *arguments.split()]) == 2
+
+    line, = (own for own in capsys.readouterr().err.splitlines() if not own.startswith("warning:"))
+    assert message in line and Path("mine.yaml").read_text() == NETWORK
+
+
+def test_a_shipped_profile_states_the_error_that_reproduce_validation_finds():
+    rows = pd.concat(pd.read_csv(path) for path in EXAMPLE.parents[1].glob("doc/fabric-validation*.csv"))
+    errors = rows.loc[(rows["condition"] == "check") & rows["item"].isin([own.name for own in validation.MAIN]),
+                      "error_percent"].abs() / 100
+
+    error = yaml.safe_load((PROFILES / "fabric" / "epyc-2-core.yaml").read_text(encoding="utf-8"))["measured"]["error"]
+
+    assert [error[key] for key in ("values", "median", "within15", "largest")] == pytest.approx(
+        [len(errors), errors.median(), (errors <= 0.15).mean(), errors.max()], abs=0.001)
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("folder")
+def test_a_folder_of_runs_is_fitted_on_the_runs_marked_fit():
+    rows = pd.read_csv(validation.MEASURED / "summary.csv", comment="#").set_index("config")
+    rows.loc[["e-get-k1", "e-getall10-k1"]].assign(use=["fit", "check"], n=100, cpu_client=None, **{
+        column: None for column in rows if column.startswith(("cpu_peer", "cpu_cc"))}, tps=lambda own: own["tps"] / 2,
+        lat_mean=lambda own: own["lat_mean"] * 2, lat_p95=lambda own: own["lat_p95"] * 2).to_csv("summary.csv")
+
+    assert cli.main(["calibrate", "--fabric", ".", "-o", "slow.yaml"]) == 0
+
+    errors = pd.read_csv("results/calibrate-slow/errors.csv")
+    assert set(errors.loc[errors["use"] == "held out", "load"].str.rpartition("/")[2]) == {"e-getall10-k1"}
+    assert errors.query("use == 'fitted'")["error_after"].abs().max() < 0.15 < errors["error_before"].abs().min()
+
+
+def test_the_papers_testbed_has_the_measured_costs_but_for_one_multiple_of_the_client():
+    measured, paper = (yaml.safe_load((PROFILES / "fabric" / f"{name}.yaml").read_text(encoding="utf-8"))
+                       for name in ("epyc-2-core", "paper-fabric-testbed"))
+
+    assert {key for key in measured | paper if measured.get(key) != paper.get(key)} == {
+        "name", "library", "client", "measured"}
+    assert [float(paper["client"][call].removesuffix("us")) / float(cost.removesuffix("us"))
+            for call, cost in measured["client"].items() if call != "Byte"] == [pytest.approx(12.75, abs=0.01)] * 5

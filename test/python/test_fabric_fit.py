@@ -1,0 +1,144 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The arithmetic of `calibrate --fabric`, against networks that are formulas. Nothing is simulated."""
+
+import math
+
+import numpy as np
+import pandas as pd
+import pytest
+from iotledger._calibrate import fabric_fit, fabric_round_figures
+from iotledger._calibrate.fabric_costs import COSTS, DELAY
+from iotledger._calibrate.fabric_loads import Figure, Use
+from iotledger._calibrate.fabric_log_figures import LogFigures
+from iotledger._measured.caliper_report import Round
+from iotledger._measured.peer_log import read_peer_log
+
+NAMES = [cost.name for cost in COSTS]
+# Durations [ms] by the factors of the costs, and the added delay.
+LOG = {"validation": lambda c: 20 * c["validation"], "commit": lambda c: 3 * c["commit"] + 2 * c["disk"],
+       "chaincode": lambda c: c["chaincode"] + 0.5 * c["endorsement"],
+       "ProcessProposal": lambda c: c["chaincode"] + 2 * c["endorsement"],
+       "Endorse": lambda c: 2 * c["chaincode"] + 5 * c["endorsement"] + 4 * (1 + c["delay"]),
+       "Submit": lambda c: c["ordering"] + 0.5 * c["endorsement"] + 4 * (1 + c["delay"])}
+# A server with 200 arrivals per second for a minute: M/M/1 below saturation, and a growing queue above it.
+REPORT = {"throughput": lambda c: min(200, 500 / c["validation"]),
+          "latency": lambda c: min(1 / max(500 / c["validation"] - 200, 1e-9), 0.3)
+          + 30 * max(200 * c["validation"] / 500 - 1, 0)}
+
+
+class Formulas:
+    repetitions = 4
+
+    def __init__(self, formulas, noise=0.0):
+        self._formulas, self._noise, self._random = formulas, noise, np.random.default_rng(1)
+
+    def at(self, costs):
+        costs = {**dict.fromkeys(NAMES, 1.0), "delay": 0.0, **costs}
+        values = np.array([formula(costs) for formula in self._formulas.values()])
+        return values * np.exp(self._random.normal(0, self._noise, len(values)))
+
+    def simulate(self, changes):
+        return self.at({**dict(zip(NAMES, np.exp(changes))), "delay": changes[DELAY]})
+
+    def probe(self, changes):
+        return [self.simulate(own) for own in changes]
+
+
+def fit(formulas, real, noise=0.0, use=Use.FITTED):
+    network = Formulas(formulas, noise)
+    figures = [Figure(name, use if place else Use.FITTED, value, "1/s" if name == "throughput" else "s", 0.05)
+               for place, (name, value) in enumerate(zip(formulas, network.at(real)))]
+    found = fabric_fit.fit(figures, network, -1.0, lambda _: None)
+    return ({**dict(zip(NAMES, np.exp(found.changes))), "delay": found.changes[DELAY]},
+            {name for name, own in zip(NAMES, found.is_determined) if own})
+
+
+@pytest.mark.parametrize("real", [
+    {}, dict.fromkeys(("validation", "commit", "endorsement", "chaincode"), 2.0), {"validation": 0.3}, {"disk": 10},
+    {"chaincode": 8}, {"delay": 10}, {"delay": -0.9}, {"validation": 12, "delay": 3}], ids=str)
+def test_the_costs_that_differ_are_found_and_no_others(real):
+    costs, _ = fit(LOG, real, noise=0.01)
+
+    assert costs == pytest.approx({**dict.fromkeys(NAMES, 1.0), "delay": 0.0, **real}, rel=0.1)
+
+
+def test_costs_that_no_figure_depends_on_or_that_only_appear_as_a_sum_are_not_determined():
+    _, determined = fit(LOG, {"validation": 2})
+
+    assert "validation" in determined and not determined & {"client", "waking", "disk"}
+
+
+@pytest.mark.parametrize("factor", [4, 10])
+def test_a_network_that_is_saturated_only_in_reality_is_found(factor):
+    costs, _ = fit(REPORT, {"validation": factor})
+
+    assert costs["validation"] == pytest.approx(factor, rel=0.05)
+
+
+def test_held_out_figures_do_not_move_the_fit():
+    costs, _ = fit(LOG, {"chaincode": 8, "delay": 10}, use=Use.HELD_OUT)
+
+    assert costs == {**dict.fromkeys(NAMES, 1.0), "delay": 0.0}
+
+
+def write_log(path, blocks):
+    """@param blocks the transactions, validation time and commit time [ms] of each"""
+    path.parent.mkdir(exist_ok=True)
+    path.write_text("".join(
+        f"2026-01-01 00:00:00.{number:03} UTC INFO [a] b -> [c] Validated block [{number}] in {int(validation)}ms\n"
+        f"2026-01-01 00:00:00.{number:03} UTC INFO [a] b -> [c] Committed block [{number}] with {size} transaction(s) "
+        f"in {int(commit)}ms\n" for number, (size, validation, commit) in enumerate(blocks, 1)))
+    return path
+
+
+def test_rounding_down_and_a_stall_do_not_bias_a_typical_duration(tmp_path):
+    random = np.random.default_rng(1)
+    blocks = [(10, 500 if number % 50 == 0 else 20, random.uniform(1, 4)) for number in range(900)]
+
+    figures = {own.key: own.value for own in LogFigures([read_peer_log(write_log(tmp_path / "a.log", blocks))]).figures}
+
+    assert figures["commit per block, mean", Use.FITTED] == pytest.approx(2.5e-3, rel=0.03)
+    assert figures["validation per block, typical", Use.FITTED] == pytest.approx(20.5e-3)
+    assert figures["validation per block, mean", Use.FITTED] == pytest.approx(30.1e-3, rel=0.01)
+
+
+def test_simulated_blocks_are_compared_at_the_size_of_the_real_ones(tmp_path):
+    real = LogFigures([read_peer_log(write_log(tmp_path / "a.log", [(30, 2 + 30, 5)] * 30))])
+    write_log(tmp_path / "peer-logs" / "peer1.log", [(size, 2 + size, 5) for size in range(10, 30)])
+
+    simulated = real.measure(tmp_path)
+
+    for figure in real.figures:
+        assert simulated[figure.key] == pytest.approx(19.5 if figure.use == Use.LOAD else figure.value)
+
+
+@pytest.mark.parametrize("capacity", [1000, 50])
+def test_a_shortened_round_is_extrapolated_as_a_queue_grows(capacity):
+    def serve(count):
+        """100 arrivals per second at a server, and then a delay of 0.5 s."""
+        sent = np.arange(count) / 100
+        ended = np.maximum(sent, np.arange(count) / capacity) + 0.5
+        return pd.DataFrame({"submit_s": sent, "end_s": ended, "latency_s": ended - sent})
+
+    short, whole = serve(600), serve(6000)
+
+    found = fabric_round_figures._lengthen(short, 6000, {"mean latency": short["latency_s"].mean(),
+                                                         "maximum latency": short["latency_s"].max()})
+
+    assert found == pytest.approx({"mean latency": whole["latency_s"].mean(), "throughput": 6000 / whole["end_s"].max(),
+                                   "maximum latency": whole["latency_s"].max()}, rel=0.01)
+
+
+@pytest.mark.parametrize("count, asked, held_out", [
+    (5, None, {"1: mean latency", "1: throughput", "4: mean latency", "4: throughput"}),
+    (5, ["0"], {"0: mean latency", "0: throughput"}),
+    (1, None, {"0: minimum latency", "0: maximum latency"})])
+def test_a_part_of_a_report_is_held_out(count, asked, held_out):
+    rounds = {str(number): Round(str(number), 100, 0, 10, 0.9, 0.1, 0.5, 10, 0.01) for number in range(count)}
+
+    figures = fabric_round_figures.RoundFigures(rounds, asked, is_alone=True).figures
+
+    assert {own.name for own in figures if own.use == Use.HELD_OUT} == held_out
+    assert all(math.isfinite(own.uncertainty) and own.name not in held_out for own in figures if own.use == Use.FITTED)
