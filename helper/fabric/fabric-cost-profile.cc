@@ -95,7 +95,9 @@ FabricCostProfile::FabricCostProfile(const ProfileFile& file)
                                     "chaincode",
                                     "couchdb",
                                     "orderer",
-                                    "client", "factors", "network"});
+                                    "client",
+                                    "factors",
+                                    "network"});
     m_name = root.Get("name").GetText();
     m_description = root.Get("description").GetText();
     root.Get("library").GetText();
@@ -106,7 +108,7 @@ FabricCostProfile::FabricCostProfile(const ProfileFile& file)
                                         std::pair{"couchdb", CouchDbCosts::GetTypeId()},
                                         std::pair{"orderer", FabricOrdererCosts::GetTypeId()},
                                         std::pair{"client", FabricClientCosts::GetTypeId()},
-std::pair{"factors", FabricCostFactors::GetTypeId()}})
+                                        std::pair{"factors", FabricCostFactors::GetTypeId()}})
     {
         for (const auto& value : GetAttributes(root, section))
         {

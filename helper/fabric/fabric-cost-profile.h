@@ -62,7 +62,8 @@ class FabricCostProfile
     Time GetAddedDelay() const;
 
     /// Sets the attributes of @p object that a section has.
-    /// @param section host, disk, peer, chaincode, couchdb, orderer, client, factors, or process.ROLE
+    /// @param section host, disk, peer, chaincode, couchdb, orderer, client, factors, or
+    /// process.ROLE
     void Configure(const std::string& section, ObjectBase& object) const;
 
   private:

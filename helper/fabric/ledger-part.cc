@@ -131,8 +131,11 @@ LedgerPart::AddNodes()
         const auto tier = participant.role == "orderer" ? NodeTier::HUB
                           : participant.role == "peer"  ? NodeTier::SERVER
                                                         : NodeTier::CLIENT;
-        m_network.nodes.push_back(
-            {participant.environment.node, participant.environment.name, tier, false, m_costs ? m_costs->GetAddedDelay() : Time()});
+        m_network.nodes.push_back({participant.environment.node,
+                                   participant.environment.name,
+                                   tier,
+                                   false,
+                                   m_costs ? m_costs->GetAddedDelay() : Time()});
     }
 }
 
@@ -157,7 +160,10 @@ LedgerPart::Install(int64_t stream)
     if (m_network.scenario.GetText("fabric.stateDatabase") == "CouchDB")
     {
         m_couchDb = std::make_shared<CouchDbServers>(m_network);
-        stream += m_couchDb->Install(m_fabric, m_costs ? &*m_costs : nullptr, m_factors->GetOfProcess("couchdb"), stream);
+        stream += m_couchDb->Install(m_fabric,
+                                     m_costs ? &*m_costs : nullptr,
+                                     m_factors->GetOfProcess("couchdb"),
+                                     stream);
     }
     InstallFaults(stream);
     m_recorder.Watch(m_fabric);

@@ -77,7 +77,7 @@ class LedgerPart : public SimulationPart
     SharedNetwork& m_network;
     FabricNetwork::Settings m_settings;
     std::optional<FabricCostProfile> m_costs; //!< none: the attributes' defaults
-    Ptr<FabricCostFactors> m_factors; //!< the profile's times the scenario's
+    Ptr<FabricCostFactors> m_factors;         //!< the profile's times the scenario's
     FabricNetwork m_fabric;
     std::shared_ptr<CouchDbServers> m_couchDb; //!< null with LevelDB
     Ptr<WorkloadRun> m_workload;
@@ -90,7 +90,7 @@ class LedgerPart : public SimulationPart
     std::deque<NodeFault> m_changing;             //!< faults whose changes have not ended
     bool m_isOver{false};
     std::unique_ptr<ModuleWorkers> m_modules; //!< null if no round runs a workload module
-    std::unique_ptr<PeerLogs> m_logs; //!< null unless they are asked for
+    std::unique_ptr<PeerLogs> m_logs;         //!< null unless they are asked for
 };
 
 } // namespace iotledger

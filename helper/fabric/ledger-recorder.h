@@ -103,9 +103,9 @@ class LedgerRecorder
         Time firstCommit{Seconds(-1)};
         Time lastCommit{Seconds(-1)};
         bool hasConflicts{false}; //!< a peer has reported them; all others find the same
-        int64_t commits{0}; //!< by the peers
-        Time validation{}; //!< sum over the commits
-        Time commit{}; //!< likewise
+        int64_t commits{0};       //!< by the peers
+        Time validation{};        //!< sum over the commits
+        Time commit{};            //!< likewise
     };
 
     /// Of a transaction, so far.

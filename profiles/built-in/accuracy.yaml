@@ -61,7 +61,7 @@ Wi-Fi:
   measured:
     setup: ns-3's model of IEEE 802.11
     estimated: true
-    note: Its saturation throughput is within 2 % of Bianchi's model. It has not been compared with a real radio.
+    note: Its saturation throughput is within 5 % of Bianchi's model. It has not been compared with a real radio.
     source: doc/wifi.rst
 objects:
   title: the object store's cost model

@@ -8,7 +8,8 @@
 # the sum of a group, so a single cost does not show how the two releases differ.
 # - SyncLatency: appending 4 KB with fsync took 0.27 to 0.37 ms. SyncCost: in raft4-full1-k40, the machine lost 0.105
 #   cores in about 1,240 syncs per second.
-# - ValidateBlock: an isolated peer validated a block of one transaction in less than 1 ms.
+# - ValidateBlock: an isolated peer validated a block of one transaction in less than 1 ms, and each further transaction
+#   took 0.8 ms of CPU time. That leaves at most 0.2 ms for the block; the value is half of that.
 # - SleeperCredit: with a credit, orderers overtake busy peers, and Submit and Raft's decisions are too fast under load.
 # - Waking up: the client took about 0.45 ms for each answer that woke it, whether the cores were idle or saturated.
 # - Garbage collection: the runs have no stalls of 200 ms; in raft4-50tps, the slowest Endorse took 34 ms.
@@ -47,7 +48,7 @@ factors: {Validation: 1.0, Commit: 1.0, Disk: 0.818, Endorsement: 1.0, Chaincode
 network: {AddedDelay: 0us}
 measured:
   setup: Fabric 3.1.4 on a two-core VM
-  note: All processes shared two cores. Repeats of a real run typically differed by 10 %.
+  note: All processes shared two cores. Repeats of a real run typically differed by 10 %. The errors were known when the method was chosen, so they are not those of a blind test.
   source: doc/fabric-3-validation.rst
   error: {of: measurements that were kept out of the fit, values: 114, median: 0.034, within15: 0.842, largest: 0.488}
   range:

@@ -98,5 +98,5 @@ chaincode:
   Byte: 31ns
 measured:
   setup: Fabric 2.4.3 on two-core VMs
-  note: All processes of a network shared two cores. Repeats of a real run often differed by more than 10 %.
+  note: All processes of a network shared two cores. Repeats of a real run often differed by more than 10 %. The errors were known when the method was chosen, so they are not those of a blind test.
   source: doc/fabric-validation.rst

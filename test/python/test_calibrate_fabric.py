@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """`calibrate --fabric` with simulated and real networks, and the keys that it fits."""
 
+import shutil
 from pathlib import Path
 
 import iotledger as il
@@ -12,6 +13,7 @@ import yaml
 from iotledger import cli
 from iotledger._base.places import PROFILES
 from iotledger._calibrate import fabric_trials
+from iotledger._calibrate.fabric_inputs import read_load
 from iotledger._measured.peer_log import read_peer_log
 from iotledger.reproduce import validation
 
@@ -97,11 +99,29 @@ def test_the_costs_of_peers_with_half_the_speed_are_recovered_from_their_log(fol
     errors = pd.read_csv("results/calibrate-mine-costs/errors.csv").query("use == 'held out'")
     assert errors["error_before"].abs().median() > 0.3 and errors["error_after"].abs().median() < 0.1
     assert profile["measured"]["error"]["median"] == pytest.approx(errors["error_after"].abs().median(), abs=0.001)
+    assert "client" in profile["measured"]["note"] and "validation" not in profile["measured"]["note"]
+    assert profile["measured"]["range"]["tps"] == pytest.approx(30, rel=0.15)
     assert Path("results/calibrate-mine-costs/errors.png").stat().st_size > 10_000
     assert "To determine client, add a Caliper round" in capsys.readouterr().out
     fitted = run({"fabric.costs": str(folder / "mine-costs.yaml"), "seed": 7, "fabric.organizations": 2})
     assert fitted.transactions["latency_s"].mean() == pytest.approx(real.transactions["latency_s"].mean(), rel=0.02)
     assert "the network of peer1.org1.log" in " ".join(str(fitted.answer.trust).split())
+
+
+@pytest.mark.parametrize("name, error", [("peer1.org1.log", 0), ("peer.log", -0.25)])
+def test_a_log_is_compared_with_the_peer_of_its_name_if_peers_differ(name, error, folder):
+    settings = {"hosts.slow": {"nodes": "peer1.org1", "speed": 0.5}, "results.peerLogs": True}
+    result = run(settings, folder / "real")
+    shutil.copy("real/peer-logs/peer1.org1.log", name)
+    notes = []
+
+    load, _ = read_load("mine", il.Scenario.parse(NETWORK).set("hosts.slow", settings["hosts.slow"]), [Path(name)],
+                        None, notes)
+
+    figure = next(own for own in load.figures if own.name == "validation per block, mean")
+    assert load.measure(result.folder, False)[figure.key] / figure.value - 1 == pytest.approx(error, abs=0.05)
+    assert ["different hosts" in note for note in notes] == [True] * bool(error)
+    assert "different hosts" in il.compare(result, name).warnings[-1]
 
 
 @pytest.mark.long
@@ -159,8 +179,8 @@ def test_bad_input_is_refused_in_one_line(arguments, message, capsys):
 
 def test_a_shipped_profile_states_the_error_that_reproduce_validation_finds():
     rows = pd.concat(pd.read_csv(path) for path in EXAMPLE.parents[1].glob("doc/fabric-validation*.csv"))
-    errors = rows.loc[(rows["condition"] == "check") & rows["item"].isin([own.name for own in validation.MAIN]),
-                      "error_percent"].abs() / 100
+    rows = rows[(rows["condition"] == "check") & rows["item"].isin(["throughput", "latency, mean", "latency, p95"])]
+    errors = rows["error_percent"].abs() / 100
 
     error = yaml.safe_load((PROFILES / "fabric" / "epyc-2-core.yaml").read_text(encoding="utf-8"))["measured"]["error"]
 

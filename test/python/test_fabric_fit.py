@@ -77,6 +77,10 @@ def test_a_network_that_is_saturated_only_in_reality_is_found(factor):
     assert costs["validation"] == pytest.approx(factor, rel=0.05)
 
 
+def test_a_fit_that_runs_out_of_steps_determines_nothing():
+    assert fit(LOG, {"validation": 20_000})[1] == set()
+
+
 def test_held_out_figures_do_not_move_the_fit():
     costs, _ = fit(LOG, {"chaincode": 8, "delay": 10}, use=Use.HELD_OUT)
 
@@ -97,15 +101,26 @@ def test_rounding_down_and_a_stall_do_not_bias_a_typical_duration(tmp_path):
     random = np.random.default_rng(1)
     blocks = [(10, 500 if number % 50 == 0 else 20, random.uniform(1, 4)) for number in range(900)]
 
-    figures = {own.key: own.value for own in LogFigures([read_peer_log(write_log(tmp_path / "a.log", blocks))]).figures}
+    log = read_peer_log(write_log(tmp_path / "a.log", blocks))
+
+    figures = {own.key: own.value for own in LogFigures([log], []).figures}
 
     assert figures["commit per block, mean", Use.FITTED] == pytest.approx(2.5e-3, rel=0.03)
     assert figures["validation per block, typical", Use.FITTED] == pytest.approx(20.5e-3)
     assert figures["validation per block, mean", Use.FITTED] == pytest.approx(30.1e-3, rel=0.01)
 
 
+@pytest.mark.parametrize("line, seconds", [("finished chaincode: basic duration: 1ms channel=c txID=1", 1.5e-3),
+                                           ('[c][1234abcd] Exit chaincode: name:"basic"  (1ms)', 1e-3)])
+def test_only_a_duration_that_was_rounded_down_gets_half_a_millisecond(line, seconds, tmp_path):
+    (tmp_path / "a.log").write_text("".join(
+        f"2026-01-01 00:00:00.{number:03} UTC [endorser] callChaincode -> INFO 020 {line}\n" for number in range(9)))
+
+    assert LogFigures([read_peer_log(tmp_path / "a.log")], []).figures[0].value == pytest.approx(seconds)
+
+
 def test_simulated_blocks_are_compared_at_the_size_of_the_real_ones(tmp_path):
-    real = LogFigures([read_peer_log(write_log(tmp_path / "a.log", [(30, 2 + 30, 5)] * 30))])
+    real = LogFigures([read_peer_log(write_log(tmp_path / "a.log", [(30, 2 + 30, 5)] * 30))], ["peer1"])
     write_log(tmp_path / "peer-logs" / "peer1.log", [(size, 2 + size, 5) for size in range(10, 30)])
 
     simulated = real.measure(tmp_path)
@@ -132,13 +147,13 @@ def test_a_shortened_round_is_extrapolated_as_a_queue_grows(capacity):
 
 
 @pytest.mark.parametrize("count, asked, held_out", [
-    (5, None, {"1: mean latency", "1: throughput", "4: mean latency", "4: throughput"}),
+    (5, None, {"1: mean latency", "1: throughput", "4: mean latency"}),
     (5, ["0"], {"0: mean latency", "0: throughput"}),
     (1, None, {"0: minimum latency", "0: maximum latency"})])
 def test_a_part_of_a_report_is_held_out(count, asked, held_out):
     rounds = {str(number): Round(str(number), 100, 0, 10, 0.9, 0.1, 0.5, 10, 0.01) for number in range(count)}
 
-    figures = fabric_round_figures.RoundFigures(rounds, asked, is_alone=True).figures
+    figures = fabric_round_figures.RoundFigures(rounds, ["4"], asked, is_alone=True).figures
 
     assert {own.name for own in figures if own.use == Use.HELD_OUT} == held_out
     assert all(math.isfinite(own.uncertainty) and own.name not in held_out for own in figures if own.use == Use.FITTED)

@@ -19,7 +19,7 @@ from .._store import accuracy
 from . import fabric_fit
 from .fabric_costs import COSTS
 from .fabric_loads import Load, Use
-from .fabric_profile import Profile
+from .fabric_profile import LEAST, MOST, Profile
 from .fabric_trials import Trials
 
 OTHER_LOAD = 1.25  # ratio of a simulated and a measured count or rate from which the scenario has another load
@@ -47,7 +47,11 @@ class Calibration:
         errors = self.select(Use.HELD_OUT)["error_after"]
         error = {"error": accuracy.error_of(errors, of="measurements that were kept out of the fit")} if len(
             errors) else {}
-        return self.start.to_text(self.fit.changes, output, setup, {**error, "range": self.range})
+        undetermined = [cost.title for cost, own in zip(COSTS, self.fit.is_determined) if not own]
+        caveats = [f"{listed(undetermined) or 'none'}.",
+                   *["The scenario did not seem to describe the measured load."] * bool(len(_differ(self.figures))),
+                   *["The fit had not converged."] * (not self.fit.has_converged)]
+        return self.start.to_text(self.fit.changes, output, setup, {**error, "range": self.range}, " ".join(caveats))
 
 
 def calibrate(loads: Sequence[Load], start: Profile, jobs: int | None,
@@ -72,7 +76,11 @@ def calibrate(loads: Sequence[Load], start: Profile, jobs: int | None,
                           for own in load.figures], columns=["load", "figure", "use", "unit", "measured"])
     table = table.assign(before=before, after=after, error_before=before / table["measured"] - 1,
                          error_after=after / table["measured"] - 1)
-    return Calibration(start, fit, table, trials.range, [*trials.notes, *_check(table)])
+    return Calibration(start, fit, table, trials.get_range(fit.changes), [
+        *trials.notes, *_check(table),
+        *["the fit has not converged; repeat it with the new profile as fabric.costs"] * (not fit.has_converged),
+        *(f"the factor of {name} is outside the range of a profile, {LEAST:g} to {MOST:g}, and is cut off there; check "
+          "that the scenario describes the real network" for name in start.list_clipped(fit.changes))])
 
 
 def _get_link_delay(load: Load) -> float:
@@ -83,13 +91,17 @@ def _get_link_delay(load: Load) -> float:
         return 0.0
 
 
+def _differ(figures: pd.DataFrame) -> pd.DataFrame:
+    """The figures that show a simulated load to be another than the measured one."""
+    ratios = figures["error_after"] + 1
+    return figures[(figures["use"] == Use.LOAD.value) & ((ratios > OTHER_LOAD) | (ratios < 1 / OTHER_LOAD))]
+
+
 def _check(figures: pd.DataFrame) -> list[str]:
     """Signs that a scenario does not describe the measured network."""
     warnings = []
     for load, rows in figures.groupby("load", sort=False):
-        of_load = rows[(rows["use"] == Use.LOAD.value) & (np.abs(np.log(np.maximum(rows["error_after"] + 1, 1e-9)))
-                                                          > np.log(OTHER_LOAD))]
-        if len(of_load):
+        if len(of_load := _differ(rows)):
             differences = [f"{row.figure} is {amount(row.measured, row.unit)} measured and "
                            f"{amount(row.after, row.unit)} simulated" for row in of_load.itertuples()]
             warnings.append(f"{load} does not seem to describe the measured load, so the fit may be wrong: "

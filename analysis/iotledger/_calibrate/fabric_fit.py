@@ -34,6 +34,7 @@ GAIN = 2.0  # of the sum of squares, that a cost must bring in order to change (
 REPAIR = 0.1  # or else the share by which it must bring a figure closer to its measurement
 OUTLIER = 2.0  # standard deviations, beyond which an error counts less than its square
 DETERMINED = 0.35  # largest standard deviation of a determined cost: of a factor's logarithm, or of the delay in ms
+NARROWED = 0.5  # and the largest share of the standard deviation that the cost had without the measurements
 LEAST_TIME = 0.1  # share of a simulated duration below which the linear model does not go
 
 
@@ -58,6 +59,7 @@ class Fit:
     parameters: Vector  # see TIES; 0 if the measurements did not need one
     centers: Vector  # the best changes of COSTS if all parameters are free
     deviations: Vector  # the standard deviations of those
+    has_converged: bool = True  # false: the steps ran out on the way to the best parameters
 
     @property
     def changes(self) -> Vector:
@@ -66,9 +68,10 @@ class Fit:
 
     @property
     def is_determined(self) -> Mask:
-        """Whether the measurements determine a cost by themselves."""
+        """Whether the measurements determine a cost, and not what was expected without them."""
         sizes = np.where(IS_FACTOR, 1, np.maximum(1, np.abs(self.changes)))
-        return np.array(self.deviations <= DETERMINED * sizes)
+        limits = np.minimum(DETERMINED, NARROWED * np.sqrt(TIES**2 @ SPREADS**2))
+        return np.array((self.deviations <= limits * sizes) & self.has_converged)
 
 
 class _Model:
@@ -194,7 +197,7 @@ def fit(figures: Sequence[Figure], simulator: Simulator, lowest_delay: float, re
             reach /= 2  # the linear model does not hold that far
         else:
             parameters, simulated, misfit, reach = trial, found, own, 1.0
-    return replace(solution, parameters=parameters)
+    return replace(solution, parameters=parameters, has_converged=not model.is_far(TIES @ parameters, solution.changes))
 
 
 def _sum_up(errors: Vector) -> float:

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import Collection, Sequence
+from typing import Any, Collection, Sequence
 
 from .._base.points import yaml_value
 from .._measured.caliper_report import CaliperReport, Round
@@ -14,9 +14,12 @@ from .._measured.files import read_measurement
 from .._measured.peer_log import PeerLog
 from .._measured.rounds import pair_rounds
 from .._runs.scenario import Scenario
+from .._trust import nodes
 from .fabric_loads import Load, Simulated, Use
 from .fabric_log_figures import FEWEST, LogFigures
 from .fabric_round_figures import RoundFigures
+
+CLOSED = ("closed-loop", "fixed-load", "fixed-feedback-rate", "maximum-rate")  # controllers that react to answers
 
 
 def read_load(name: str, scenario: Scenario, paths: Sequence[Path], held_out: Collection[str] | None,
@@ -36,10 +39,11 @@ def read_load(name: str, scenario: Scenario, paths: Sequence[Path], held_out: Co
     reports = [file for file in files if isinstance(file, CaliperReport)]
     if len(reports) > 1:
         raise ValueError(f"{reports[1].path}: expected one Caliper report for each --fabric, got a second")
-    of_logs = LogFigures(logs) if logs else None
+    of_logs = LogFigures(logs, _select_peers(logs, scenario, notes)) if logs else None
     if of_logs and not any(figure.use == Use.FITTED for figure in of_logs.figures):
         raise ValueError(f"{logs[0].path}: expected at least {FEWEST + 1} blocks or calls of an application chaincode")
-    of_rounds = RoundFigures(_pair(reports[0], name, scenario, notes), held_out, not logs) if reports else None
+    of_rounds = RoundFigures(_pair(reports[0], name, scenario, notes), _list_open_loops(scenario), held_out,
+                             not logs) if reports else None
     if of_rounds and not of_rounds.figures:
         raise ValueError(f"{reports[0].path}: expected a round with successful transactions, got none")
 
@@ -52,9 +56,30 @@ def read_load(name: str, scenario: Scenario, paths: Sequence[Path], held_out: Co
             [own.name for report in reports for own in report.rounds])
 
 
-def _pair(report: CaliperReport, name: str, scenario: Scenario, notes: list[str]) -> dict[str, Round]:
+def _select_peers(logs: Sequence[PeerLog], scenario: Scenario, notes: list[str]) -> list[str]:
+    """The simulated peers that stand for those of the logs: all, unless their hosts differ."""
+    peers = [name for name in scenario.core.nodes if name.startswith("peer")]
+    if not nodes.have_unequal_hosts(yaml_value(scenario.to_yaml()), peers):
+        return peers
+    found = [next((name for name in peers if log.path.name.lower().startswith(f"{name}.")), "") for log in logs]
+    if all(found):
+        return found
+    notes.append(f"{logs[found.index('')].path}: the scenario's peers have different hosts, and the log is compared "
+                 f"with their mean; to use one of them, name the file after that peer, as in {peers[0]}.log")
+    return peers
+
+
+def _get_rounds(scenario: Scenario) -> list[dict[str, Any]]:
     rounds = yaml_value(scenario.to_yaml()).get("workload", {}).get("rounds") or ()
-    if not (labels := [str(own["label"]) for own in rounds if own.get("report", True)]):
+    return [own for own in rounds if own.get("report", True)]
+
+
+def _list_open_loops(scenario: Scenario) -> list[str]:
+    return [str(own["label"]) for own in _get_rounds(scenario) if own.get("rateControl", {}).get("type") not in CLOSED]
+
+
+def _pair(report: CaliperReport, name: str, scenario: Scenario, notes: list[str]) -> dict[str, Round]:
+    if not (labels := [str(own["label"]) for own in _get_rounds(scenario)]):
         raise ValueError(f"{name}: workload.rounds: expected the rounds of {report.path}, got none")
     pairs, own = pair_rounds(report, labels)
     notes += [f"{report.path}: {note}" for note in own]

@@ -39,7 +39,9 @@ BLOCK_SIZE = "transactions per block"
 class LogFigures:
     """The mean durations in some real logs."""
 
-    def __init__(self, logs: Sequence[PeerLog]):
+    def __init__(self, logs: Sequence[PeerLog], peers: Sequence[str]):
+        """@param peers the simulated ones that the logs are compared with"""
+        self._peers = peers
         blocks, durations = _join(logs)
         self.figures: list[Figure] = []
         # For each figure of blocks: the column, the statistic and the mean transactions per block.
@@ -59,9 +61,9 @@ class LogFigures:
     def measure(self, folder: Path) -> Simulated:
         """The same figures of a simulated run."""
         logs = []
-        for path in sorted(folder.glob("peer-logs/*.log")):
+        for peer in self._peers:
             with contextlib.suppress(MeasurementError):  # a peer may have had nothing to do
-                logs.append(read_peer_log(path))
+                logs.append(read_peer_log(folder / "peer-logs" / f"{peer}.log"))
         blocks, durations = _join(logs)
         found = {(name, use): float(own[_is_typical(own)].mean()) for name, own in durations.items() for use in Use}
         if len(blocks):
@@ -88,10 +90,12 @@ def _join(logs: Sequence[PeerLog]) -> tuple[pd.DataFrame, dict[str, pd.Series]]:
     if not logs:
         return pd.DataFrame(), {}
     own = [log.application() for log in logs]
-    blocks, chaincode, calls = (pd.concat([getattr(log, table) for log in own], ignore_index=True)
-                                for table in ("blocks", "chaincode", "calls"))
+    blocks = pd.concat([log.blocks for log in own], ignore_index=True)
+    calls = pd.concat([log.calls for log in own], ignore_index=True)
+    chaincode = pd.concat([log.chaincode["duration_s"] + (0 if log.is_chaincode_rounded else ROUNDED_OFF)
+                           for log in own], ignore_index=True)
     blocks = blocks[blocks["transactions"] > 0]
-    durations = {"chaincode execution": chaincode["duration_s"] + ROUNDED_OFF,
+    durations = {"chaincode execution": chaincode,
                  **{f"{method} call": calls.loc[calls["method"] == method, "duration_s"] for method in METHODS}}
     return (blocks.assign(**{column: blocks[column] + ROUNDED_OFF for column in STAGES}),
             {f"{name}, typical": times for name, times in durations.items() if len(times)})

@@ -19,6 +19,7 @@ from .fabric_costs import COSTS, DELAY, WAKING, Vector
 
 LEAST, MOST = 0.01, 100.0  # of a factor in a profile
 OF_WAKING = ("WakeUpCost", "SleepCost", "ColdCost")  # in the section process
+UNDETERMINED = "Costs that the measurements did not determine:"  # a note up to here is the user's
 HEAD = """\
 # CPU and disk times of a Hyperledger Fabric network, written by `iot-ledger calibrate --fabric`. The sections `factors`
 # and `network` were fitted, as were the costs of waking up in `process`; `measured` gives the error of the fit.
@@ -47,12 +48,18 @@ class Profile:
         """How a sentence calls it."""
         return f"the profile {self._keys['name']}" if self.path else "the built-in costs"
 
+    def list_clipped(self, changes: Vector) -> list[str]:
+        """The costs whose factors would be outside the range that a profile allows."""
+        factors = self._factors * np.exp(changes[:WAKING])
+        return [cost.title for cost, factor in zip(COSTS, factors) if not LEAST <= factor <= MOST]
+
     def to_text(self, changes: Vector, output: Path | None = None, setup: str = "a real network",
-                measured: Mapping[str, Any] | None = None) -> str:
+                measured: Mapping[str, Any] | None = None, caveats: str = "") -> str:
         """The profile with these changes.
 
         @param output its file. If that is the starting profile, its comment, name and descriptions stay
         @param setup what was measured @param measured the keys `error` and `range` of that section
+        @param caveats sentences for its `note`, of which the first lists the costs that were not determined
         """
         keys, head = dict(self._keys), self._head
         if not (output and self.path and output.resolve() == self.path.resolve()):
@@ -69,7 +76,8 @@ class Profile:
         keys["factors"] = {cost.name.title(): float(f"{factor:.3g}") for cost, factor in zip(COSTS, factors)}
         keys["network"] = {"AddedDelay": f"{round(1e6 * self.delay + 1e3 * changes[DELAY])}us"}
         if measured is not None:
-            keys["measured"] = {"setup": setup, **texts, **measured}
+            note = f"{str(texts.get('note', '')).partition(UNDETERMINED)[0].strip()} {UNDETERMINED} {caveats}".strip()
+            keys["measured"] = {"setup": setup, **texts, "note": note, **measured}
         return head + "".join(
             f"{key}:\n" + "".join(f"  {name}: {yaml_text(own)}\n" for name, own in value.items())
             if isinstance(value, dict) and value else f"{key}: {yaml_text(value)}\n" for key, value in keys.items())

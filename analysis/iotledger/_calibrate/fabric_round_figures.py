@@ -18,6 +18,7 @@ from .fabric_loads import Figure, Simulated, Use
 MODEL_ERROR = 0.03  # share by which a round's figure is expected to be off although the costs are right; our judgement
 HELD_OUT = 3  # of so many rounds, the second is kept out of the fit
 FEWEST_STEPS = 3  # a latency is compared with the simulation only if it is so many times the report's resolution
+SATURATED = 0.9  # share of the send rate below which a throughput shows the capacity of the network
 GROWTH = 1.25  # of the mean latency from one third of a round to the next, from which the round is overloaded
 COLUMNS = {"mean latency": "Avg Latency (s)", "maximum latency": "Max Latency (s)",
            "minimum latency": "Min Latency (s)", "throughput": "Throughput (TPS)", "send rate": "Send Rate (TPS)"}
@@ -26,8 +27,10 @@ COLUMNS = {"mean latency": "Avg Latency (s)", "maximum latency": "Max Latency (s
 class RoundFigures:
     """The latency and the throughput of each round of a real report."""
 
-    def __init__(self, rounds: Mapping[str, Round], held_out: Collection[str] | None, is_alone: bool):
+    def __init__(self, rounds: Mapping[str, Round], open_loops: Collection[str], held_out: Collection[str] | None,
+                 is_alone: bool):
         """@param rounds of the report, by the labels of the simulated ones
+        @param open_loops labels of the simulated rounds whose send rate does not depend on the network
         @param held_out labels in the report of the rounds that are not fitted; None: every third
         @param is_alone whether there are no other measurements, of which a part could be held out
         """
@@ -36,7 +39,7 @@ class RoundFigures:
         for number, (label, own) in enumerate(self._rounds.items()):
             is_held_out = (own.name in held_out if held_out is not None
                            else len(self._rounds) >= HELD_OUT and number % HELD_OUT == 1)
-            self._add_round(label, own, Use.HELD_OUT if is_held_out else Use.FITTED)
+            self._add_round(label, own, Use.HELD_OUT if is_held_out else Use.FITTED, label in open_loops)
         if is_alone and not any(figure.use == Use.HELD_OUT for figure in self.figures):
             self.figures += [Figure(f"{label}: {name} latency", Use.HELD_OUT, value, "s")
                              for label, own in self._rounds.items()
@@ -61,7 +64,7 @@ class RoundFigures:
             found.update({(f"{label}: {name}", use): value for name, value in values.items() for use in Use})
         return found
 
-    def _add_round(self, label: str, real: Round, use: Use) -> None:
+    def _add_round(self, label: str, real: Round, use: Use, is_open_loop: bool) -> None:
         count = _count(real)
         if real.avg_latency >= (real.latency_step if use == Use.FITTED else FEWEST_STEPS * real.latency_step) > 0:
             # The latencies, and the error of rounding, are taken to be uniform over their ranges.
@@ -69,6 +72,8 @@ class RoundFigures:
             chance = math.hypot(spread / math.sqrt(real.succ), real.latency_step) / math.sqrt(12) / real.avg_latency
             self.figures.append(Figure(f"{label}: mean latency", use, real.avg_latency, "s",
                                        math.hypot(chance, MODEL_ERROR)))
+        if use == Use.HELD_OUT and is_open_loop and not real.throughput < SATURATED * real.send_rate:
+            use = Use.LOAD  # the throughput merely repeats the send rate, and would flatter the error
         if real.throughput > 0:
             self.figures.append(Figure(f"{label}: throughput", use, real.throughput, "1/s",
                                        math.hypot(1 / math.sqrt(count), MODEL_ERROR)))

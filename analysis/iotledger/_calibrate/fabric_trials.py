@@ -12,7 +12,7 @@ import dataclasses
 import math
 import shutil
 from pathlib import Path
-from typing import Any, Mapping, Sequence
+from typing import Any, Mapping, NamedTuple, Sequence
 
 import numpy as np
 import pandas as pd
@@ -31,9 +31,17 @@ from .fabric_profile import Profile
 BUDGET, PROBE_BUDGET = 20.0, 2.0
 FEWEST_REPETITIONS, MOST_REPETITIONS = 2, 12
 VALIDATION_REPETITIONS = 3  # of loads that cannot be shortened; as `reproduce validation` has
+MOST_DESCRIBED = 6  # repetitions whose load is averaged for the range
 USUAL_PEERS = 4  # for which expected_seconds holds
 # A shortened round keeps so many transactions, so many times those in flight, and so many blocks.
 FEWEST_TRANSACTIONS, FEWEST_TURNS, FEWEST_BLOCKS = 200, 3, 4
+
+
+class _Outcome(NamedTuple):
+    """The means of a load's repetitions."""
+
+    values: Vector  # of its figures
+    properties: Mapping[str, Any]  # of its network and load, as `ranges` has them
 
 
 class Trials:
@@ -42,8 +50,7 @@ class Trials:
     def __init__(self, loads: Sequence[Load], profile: Profile, folder: Path, jobs: int | None):
         """@param folder empty, for the runs"""
         self._loads, self._profile, self._folder, self._jobs = loads, profile, folder, jobs
-        self._results: dict[tuple[Any, ...], Vector] = {}  # by changes, load and repetitions
-        self._ranges: dict[int, Mapping[str, Any]] = {}
+        self._results: dict[tuple[str, int, int], _Outcome] = {}  # by profile, load and repetitions
         self.notes: list[str] = []
         self._whole = self._fit_budget([load.scenario for load in loads])
         fitted = [place for place, load in enumerate(loads) if load.has(Use.FITTED)]
@@ -61,10 +68,10 @@ class Trials:
         """The runs of a load that `simulate` averages."""
         return self._repetitions
 
-    @property
-    def range(self) -> dict[str, Any]:
-        """The networks and loads that were simulated, as a profile's `measured.range` has them."""
-        return ranges.join(list(self._ranges.values()))
+    def get_range(self, changes: Vector) -> dict[str, Any]:
+        """The networks and loads as a profile's `measured.range` has them. @param changes that were evaluated"""
+        text = self._profile.to_text(changes)
+        return ranges.join([self._results[text, place, self._final].properties for place in range(len(self._loads))])
 
     def simulate(self, changes: Vector) -> Vector:
         """The loads that have fitted figures. @throws SweepError, SweepInterrupted"""
@@ -78,21 +85,22 @@ class Trials:
         """Quick results, of which only the ratios have a meaning. @throws SweepError, SweepInterrupted"""
         found = iter(self._run([(own, place, scenario) for own in changes for place, scenario in self._probes.items()],
                                self._probe_repetitions))
-        return [self._join({place: next(found) for place in self._probes}) for _ in changes]
+        return [self._join({place: next(found).values for place in self._probes}) for _ in changes]
 
     def _repeat(self, changes: Vector, places: Sequence[int], repetitions: int) -> Vector:
         keys = {place: (self._profile.to_text(changes), place, repetitions) for place in places}
         missing = [place for place in places if keys[place] not in self._results]
-        found = self._run([(changes, place, self._whole[place]) for place in missing], repetitions, True)
+        found = self._run([(changes, place, self._whole[place]) for place in missing], repetitions,
+                          repetitions == self._final)
         self._results.update(zip((keys[place] for place in missing), found))
-        return self._join({place: self._results[key] for place, key in keys.items()})
+        return self._join({place: self._results[key].values for place, key in keys.items()})
 
     def _join(self, found: Mapping[int, Vector]) -> Vector:
         return np.concatenate([found.get(place, np.full(len(load.figures), math.nan))
                                for place, load in enumerate(self._loads)])
 
     def _run(self, trials: Sequence[tuple[Vector, int, Scenario]], repetitions: int,
-             keeps_range: bool = False) -> list[Vector]:
+             describes: bool = False) -> list[_Outcome]:
         if not trials:
             return []
         points, out = [], self._folder / "runs"
@@ -109,10 +117,9 @@ class Trials:
             load, folders = self._loads[place], sorted((out / point.folder).glob("run*"))
             is_shortened = scenario.core.transactions < load.scenario.core.transactions
             runs = [load.measure(folder, is_shortened) for folder in folders]
-            found.append(pd.DataFrame([[run.get(figure.key, math.nan) for figure in load.figures] for run in runs],
-                                      dtype=float).mean().to_numpy())
-            if keeps_range and place not in self._ranges:
-                self._ranges[place] = ranges.of_ledger(Result(folders[0])._tables())
+            values = pd.DataFrame([[run.get(figure.key, math.nan) for figure in load.figures] for run in runs],
+                                  dtype=float).mean().to_numpy()
+            found.append(_Outcome(values, _describe(folders[:MOST_DESCRIBED]) if describes else {}))
         shutil.rmtree(out)
         return found
 
@@ -135,6 +142,12 @@ class Trials:
             self.notes.append(f"To save time, the fit simulates about {short:,.0f} of the {whole:,.0f} transactions, "
                               "and extrapolates each round to its full length.")
         return scenarios
+
+
+def _describe(runs: Sequence[Path]) -> dict[str, Any]:
+    each = [ranges.of_ledger(Result(run)._tables()) for run in runs]
+    return {name: float(f"{np.mean([own[name] for own in each if name in own]):.3g}") if isinstance(value, float)
+            else value for name, value in each[0].items()}
 
 
 def _expect(scenario: Scenario) -> float:

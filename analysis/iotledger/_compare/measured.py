@@ -25,6 +25,7 @@ from .._measured.peer_log import PeerLog
 from .._results import terminal
 from .._results.result import Result
 from .._subjects import blocks, network
+from .._trust import nodes
 from .._trust import trust as trusts
 from .._trust.trust import Trust
 from . import comparison_report, measured_figures, measured_rows, measured_text
@@ -61,12 +62,17 @@ class MeasuredComparison(Comparison):
         found = read_measurement(path)
         self._is_log = isinstance(found, PeerLog)
         self.notes = list(found.notes)
+        unequal: list[str] = []
         if isinstance(found, PeerLog):
             log = found.application()
             if log.blocks.empty:
                 raise ValueError(f"{path}: expected blocks of the benchmark, found no line 'Committed block' after "
                                  "the first call of an application chaincode")
             self.notes.append(_scope(log, len(found.blocks)))
+            if any(nodes.have_unequal_hosts(tables.scenario(point), own.get("peer", ()))
+                   for point, own in nodes.by_point(tables).items()):
+                unequal = ["the simulated peers have different hosts, but the simulated times are means over all "
+                           "peers, so they can differ from the log of any one peer"]
             self._matches = {point: measured_rows.of_blocks(log, own)
                              for point, own in blocks.of_workload(tables).groupby("point")}
         else:
@@ -80,6 +86,7 @@ class MeasuredComparison(Comparison):
         self.notes += self._match.notes
         more = len(self._match.warnings[MOST_WARNINGS:])
         self.warnings = self._match.warnings[:MOST_WARNINGS] + [f"the load differs in {more} more figures"] * bool(more)
+        self.warnings += unequal
         self._keys = tables.keys if len(tables.points) > 1 else []
         self._subject = "channel" if self._is_log else "round"
         values = {point.number: [point.values[key] for key in self._keys] for point in tables.points}

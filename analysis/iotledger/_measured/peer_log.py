@@ -51,6 +51,7 @@ class PeerLog:
     blocks: pd.DataFrame
     chaincode: pd.DataFrame
     calls: pd.DataFrame
+    is_chaincode_rounded: bool = False  # to the nearest millisecond, as by Fabric 1.4, and not down
 
     def application(self) -> PeerLog:
         """The log without what is not part of a benchmark.
@@ -94,7 +95,7 @@ def parse(file: TextFile, expected: str) -> PeerLog:
 
     blocks = _blocks(rows[rows["kind"].isin((VALIDATED, COMMITTED))])
     return PeerLog(file.path, [*file.notes, *_notes(messages, rows, blocks, int(is_copy.sum()))], blocks,
-                   table(CHAINCODE, "channel", "chaincode"), table(CALL, "method", "code"))
+                   table(CHAINCODE, "channel", "chaincode"), table(CALL, "method", "code"), messages.is_rounded)
 
 
 def _blocks(rows: pd.DataFrame) -> pd.DataFrame:
@@ -155,8 +156,6 @@ def _notes(messages: Messages, rows: pd.DataFrame, blocks: pd.DataFrame, copies:
                "so the file has the logs of several peers or networks. All of them are used.")
     if unknown := sorted(zone for zone in messages.zones if not log_lines.is_known(zone)):
         yield f"Times in {listed(unknown)} are read as UTC. This does not affect durations."
-    if messages.is_rounded:
-        yield "Fabric 1.4 rounds the duration of a chaincode to the nearest millisecond; later releases round it down."
 
 
 def _why_empty(head: str, messages: Messages, expected: str) -> str:

@@ -31,8 +31,7 @@ def pair_rounds(report: CaliperReport, labels: Sequence[str]) -> tuple[dict[str,
 
 
 def list_some(names: Sequence[str]) -> str:
-    """The first few of some names, for a note."""
-    """Names from a user's file, without control characters."""
+    """The first few of some names from a user's file, without control characters."""
     shown = [clipped("".join(filter(str.isprintable, name))) for name in names[:MOST_NAMES]]
     return listed([*shown, *[f"{len(names) - MOST_NAMES} more"] * (len(names) > MOST_NAMES)])
 

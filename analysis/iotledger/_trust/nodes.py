@@ -50,6 +50,12 @@ def hosts(scenario: Tree, nodes: Nodes) -> Iterator[tuple[str, str, Tree]]:
             yield role, role, entries[role]
 
 
+def have_unequal_hosts(scenario: Tree, peers: Sequence[str]) -> bool:
+    """Whether some of the peers run on a host with other settings than the others'."""
+    first, *others = [{**host, "nodes": None} for *_, host in hosts(scenario, {"peer": peers})] or [{}]
+    return any(host != first for host in others)
+
+
 def links(scenario: Tree, nodes: Nodes, key: str) -> Iterator[tuple[str, Tree]]:
     """Each role with each link that sets a key for some of its nodes. A Wi-Fi cell is `{"cell": name}`."""
     network = scenario.get("network") or {}

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """A folder of measured runs, as `reproduce validation` reads it, as loads for `calibrate --fabric`.
 
-The runs marked fit are fitted. Of the others, throughput, latency and block size are held out.
+The runs marked fit are fitted. Of the others, throughput and latency are held out.
 """
 
 from __future__ import annotations
@@ -25,11 +25,11 @@ UNCERTAINTIES = {"throughput": 0.08, "latency beyond the batch timeout": 0.15, "
                  "Submit": 0.4, "consensus": 0.3, "validation per block": 0.25, "commit per block": 0.3,
                  **dict.fromkeys(("CPU of peers", "CPU of orderers", "CPU of the leader", "CPU of a follower"), 0.15),
                  "CPU of chaincodes": 0.25, "CPU of the client": 0.25}
-HELD_OUT = ("throughput", "mean latency", "p95 latency", "transactions per block")
-UNITS = {"throughput": "1/s", "transactions per block": ""}  # the others are in seconds
+HELD_OUT = ("throughput", "mean latency", "p95 latency")
+UNITS = {"throughput": "1/s"}  # the others are in seconds
 # The columns of the figures: in the tables of Fabric 2.4, in seconds, and in those of Fabric 3.1, in milliseconds.
 COLUMNS = {"throughput": ("tps", "rate"), "mean latency": ("lat_mean", "lat_mean_ms"),
-           "p95 latency": ("lat_p95", "lat_p95_ms"), "transactions per block": ("tx_per_block", "tx_per_block"),
+           "p95 latency": ("lat_p95", "lat_p95_ms"),
            "latency beyond the batch timeout": ("beyond", "beyond_ms"), "Endorse": ("endorse_mean", "endorse_ms"),
            "Submit": ("submit_mean", "submit_ms"), "consensus": ("", "leader_decided_p50_ms"),
            "CPU of peers": ("cpu_peers", "cpu_peer"), "CPU of orderers": ("cpu_orderers", ""),

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import math
+import warnings
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Container, Mapping
@@ -107,6 +108,9 @@ def read_runs(folder: Path) -> list[Run]:
         raise RunsError(f"{path}: expected a table of runs, got {error.strerror or error}") from None
     except TableError as error:
         raise RunsError(error) from None
+    if not (folder / TESTBED).exists() and (own := [name for name, run in runs.items() if run.settings]):
+        warnings.warn(f"{folder}: there is no {TESTBED}, so {len(own)} of the runs, such as {own[0]}, get the overheads of "
+                      f"our first testbed ({MEASURED / TESTBED})", stacklevel=2)
     if not runs:
         raise RunsError(f"{path}: expected a row for each run, got none")
     return list(runs.values())

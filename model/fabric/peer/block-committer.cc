@@ -133,7 +133,7 @@ BlockCommitter::WriteBlock()
 {
     const auto& costs = m_runtime.costs;
     m_runtime.Run(GetCost(costs.appendBlock + CostOfBytes(costs.commitByte, m_bytes),
-costs.stateValidateTransaction + costs.appendTransaction),
+                          costs.stateValidateTransaction + costs.appendTransaction),
                   [this] { m_runtime.Sync(m_bytes, [this] { Index(); }); });
 }
 
@@ -178,12 +178,10 @@ void
 BlockCommitter::WriteHistory()
 {
     const auto& costs = m_runtime.costs;
-    m_runtime.RunAfterSync(GetCost(costs.writeHistory, costs.writeHistoryTransaction),
-                           [this] {
-                               m_runtime.Sync(m_runtime.costs.indexEntryBytes *
-                                                  m_commit.historyWrites,
-                                              [this] { Finish(); });
-                           });
+    m_runtime.RunAfterSync(GetCost(costs.writeHistory, costs.writeHistoryTransaction), [this] {
+        m_runtime.Sync(m_runtime.costs.indexEntryBytes * m_commit.historyWrites,
+                       [this] { Finish(); });
+    });
 }
 
 void

@@ -35,7 +35,8 @@ BlockValidator::Validate(const fabric::Block& block, Done done)
     m_privateWriters.clear();
     m_codes.assign(block.data().data_size(), fabric::NOT_VALIDATED);
     const auto& costs = m_runtime.costs;
-    m_runtime.Run(ScaleTime(costs.validateBlock, costs.validationFactor), [this] { StartWorkers(); });
+    m_runtime.Run(ScaleTime(costs.validateBlock, costs.validationFactor),
+                  [this] { StartWorkers(); });
 }
 
 const std::map<uint32_t, std::shared_ptr<const CheckedTransaction>>&

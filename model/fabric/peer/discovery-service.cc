@@ -132,7 +132,7 @@ DiscoveryService::Start(GrpcServer& server)
 {
     ServedCall::Serve(
         server,
-m_runtime.traces,
+        m_runtime.traces,
         "/discovery.Discovery/Discover",
         std::make_shared<ConcurrencyLimit>("/discovery.Discovery", 0),
         m_runtime.Guard([this](const SharedBytes& request, std::shared_ptr<ServedCall> call) {

@@ -108,7 +108,7 @@ struct Endorser::Job
     uint64_t height{0}; //!< [block] of the ledger that it has read
     CouchSimulation couchDb;
     uint64_t execution{0}; //!< its number
-    Time invoked; //!< when the chaincode was called
+    Time invoked;          //!< when the chaincode was called
     Time overdueAt;        //!< when the chaincode is given up
     uint32_t exchangesLeft{0};
     Time peerSide;      //!< of each exchange

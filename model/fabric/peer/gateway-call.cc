@@ -6,11 +6,11 @@
 
 #include "gateway-call.h"
 
-#include "ns3/fabric-peer-settings.h"
-#include "ns3/simulator.h"
 #include "ns3/external-client.h"
+#include "ns3/fabric-peer-settings.h"
 #include "ns3/grpc-headers.h"
 #include "ns3/protobuf-coding.h"
+#include "ns3/simulator.h"
 
 #include <utility>
 
@@ -58,7 +58,7 @@ ConcurrencyLimit::GetUsed() const
 
 void
 ServedCall::Serve(GrpcServer& server,
-FabricPeerTraces& traces,
+                  FabricPeerTraces& traces,
                   const std::string& method,
                   std::shared_ptr<ConcurrencyLimit> limit,
                   Handler handler)
@@ -72,12 +72,12 @@ FabricPeerTraces& traces,
         }
         const auto call = std::make_shared<ServedCall>(stream, limit);
         stream->SetEndedCallback([call](const GrpcStatus& status) { call->End(status); });
-        stream->SetMessageCallback(
-            [call, handler, name, &traces](const SharedBytes& request) {
-call->m_traces = &traces;
-call->m_method = name;
-call->m_requested = Simulator::Now();
-handler(request, call); });
+        stream->SetMessageCallback([call, handler, name, &traces](const SharedBytes& request) {
+            call->m_traces = &traces;
+            call->m_method = name;
+            call->m_requested = Simulator::Now();
+            handler(request, call);
+        });
     });
 }
 
@@ -157,7 +157,9 @@ ServedCall::Finish(const GrpcStatus& status)
         m_givenUp = nullptr;
         if (m_traces)
         {
-            m_traces->callAnswered(*m_method, GetGrpcCodeName(status.code), Simulator::Now() - m_requested);
+            m_traces->callAnswered(*m_method,
+                                   GetGrpcCodeName(status.code),
+                                   Simulator::Now() - m_requested);
         }
         std::exchange(m_stream, nullptr)->End(status);
     }

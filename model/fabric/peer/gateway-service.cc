@@ -56,7 +56,7 @@ GatewayService::Start(GrpcServer& server)
                         &server](const char* method,
                                  void (GatewayService::*handle)(const SharedBytes&, const Call&)) {
         ServedCall::Serve(server,
-m_runtime.traces,
+                          m_runtime.traces,
                           method,
                           m_limit,
                           m_runtime.Guard([this, handle](const SharedBytes& request, Call call) {

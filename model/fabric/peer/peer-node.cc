@@ -116,7 +116,7 @@ PeerNode::Start()
     m_isStarted = true;
     ServedCall::Serve(
         *PeekPointer(m_server),
-m_runtime->traces,
+        m_runtime->traces,
         "/protos.Endorser/ProcessProposal",
         m_limit,
         m_runtime->Guard([this](const SharedBytes& request, std::shared_ptr<ServedCall> call) {
