@@ -44,16 +44,19 @@ const PartMaker LEDGER_PART("fabric", [](Simulation& simulation) {
     simulation.Add<LedgerPart>(std::move(settings));
 });
 
+void
+Scale(Disk& disk, const std::string& attribute, double factor)
+{
+    TimeValue time;
+    disk.GetAttribute(attribute, time);
+    disk.SetAttribute(attribute, TimeValue(ScaleTime(time.Get(), factor)));
+}
+
 /// Scales a sync's latency, and the kernel's CPU time for it, which belongs to a peer's commit or
 /// else to ordering.
 void
 ScaleDisks(const FabricNetwork& fabric, const FabricCostFactors& factors)
 {
-    const auto scale = [](Disk& disk, const std::string& attribute, double factor) {
-        TimeValue time;
-        disk.GetAttribute(attribute, time);
-        disk.SetAttribute(attribute, TimeValue(ScaleTime(time.Get(), factor)));
-    };
     std::set<const Disk*> scaled; // nodes may share a machine
     for (const auto& [role, factor] :
          {std::pair{"peer", factors.commit}, std::pair{"orderer", factors.ordering}})
@@ -63,8 +66,8 @@ ScaleDisks(const FabricNetwork& fabric, const FabricCostFactors& factors)
             const auto& disk = participant.machine.disk;
             if (participant.role == role && disk && scaled.insert(PeekPointer(disk)).second)
             {
-                scale(*disk, "SyncLatency", factors.disk);
-                scale(*disk, "SyncCost", factor);
+                Scale(*disk, "SyncLatency", factors.disk);
+                Scale(*disk, "SyncCost", factor);
             }
         }
     }
@@ -118,9 +121,12 @@ LedgerPart::AddNodes()
 {
     if (m_costs)
     {
-        m_network.hosts.SetConfigure([this](Host& host, Disk& disk) {
+        const auto ofProfile = CreateObject<FabricCostFactors>();
+        m_costs->Configure("factors", *ofProfile);
+        m_network.hosts.SetConfigure([this, ofProfile](Host& host, Disk& disk) {
             m_costs->Configure("host", host);
             m_costs->Configure("disk", disk);
+            Scale(disk, "SyncLatency", ofProfile->disk);
         });
     }
     m_fabric.Place(m_settings, m_network.hosts);
@@ -346,6 +352,7 @@ LedgerPart::LoadCosts()
     configure("factors", m_factors);
     const auto ofScenario = CreateObject<FabricCostFactors>();
     m_network.scenario.Configure(*ofScenario, "fabric");
+    m_factors->disk = 1; // AddNodes applies it first, so that hosts.*.disk overrides it
     m_factors->MultiplyBy(*ofScenario);
 
     const auto peerCosts = CreateObject<FabricPeerCosts>();

@@ -16,8 +16,13 @@
 name: epyc-2-core-3.1
 description: AMD EPYC, 2 cores shared by all processes, Linux x86_64
 library: Hyperledger Fabric 3.1.4, Go 1.26.3
-host: {Slice: 1500us, SleeperCredit: 0ms}
-disk: {SyncLatency: 320us, SyncCost: 85us, WriteBandwidth: 8Gbps}
+host:
+  Slice: 1500us
+  SleeperCredit: 0ms
+disk:
+  SyncLatency: 320us
+  SyncCost: 85us
+  WriteBandwidth: 8Gbps
 process:
   WakeUpCost: {peer: 374us, chaincode: 105us, client: 152us, orderer: 152us}
   BusyWakeUpShare: 1
@@ -27,44 +32,90 @@ process:
   ColdCost: {peer: 234us, chaincode: 444us, client: 584us, orderer: 117us}
   ColdAfter: 1ms
   Variation: 1.0
-  CollectionInterval:
-    peer: [150ms, 450ms]
+  CollectionInterval: {peer: [150ms, 450ms]}
   AssistRatio: 2
   CollectionCost: 40ms
-peer: {Background: 0.003, CheckProposal: 114us, Simulate: 148us, StateRoundTrip: 93us, EndorseResult: 71us, ProposalByte: 11ns,
-  GatewayEvaluate: 576us, GatewayEndorse: 583us, GatewayRemoteCall: 306us, ServeProposal: 245us, GatewaySubmit: 204us,
-  GatewayCommitStatus: 115us, GatewayNotify: 46200ns, ValidateTransaction: 419us, ValidateByte: 40ns, StateValidateTransaction: 15us,
-  AppendTransaction: 14us, CommitByte: 12ns, WriteStateTransaction: 14us, WriteHistoryTransaction: 37us, PrivateWriteSet: 50us,
-  BlockByte: 6ns, ReceiveBlock: 263us, GossipMessage: 194us, ValidateBlock: 100us, AppendBlock: 200us, IndexBlock: 150us,
-  WriteState: 50us, WriteHistory: 600us, GatewayBroadcast: 280us}
-orderer: {BroadcastCost: 677us, BroadcastKilobyteCost: 23us, ForwardCost: 96800ns, ForwardKilobyteCost: 0ms, ForwardedCost: 96800ns,
-  ForwardedKilobyteCost: 0ms, OrderCost: 15400ns, ProposeCost: 205us, ProposeKilobyteCost: 10500ns, StoreCost: 235us,
-  StoreKilobyteCost: 0ms, SendCost: 59400ns, SendKilobyteCost: 0ms, ReceiveCost: 117us, ReceiveKilobyteCost: 10500ns,
-  WriteCost: 749us, WriteKilobyteCost: 15us, DeliverCost: 374us, DeliverKilobyteCost: 5180ns, VerifyCost: 190us, VerifyKilobyteCost: 6us,
-  DecideCost: 900us, DecideKilobyteCost: 25us, VoteCost: 310us}
-client: {Propose: 46500ns, Evaluate: 84us, Endorse: 130us, Submit: 88us, CommitStatus: 98us, Byte: 2ns}
-chaincode: {Invoke: 40us, StateRoundTrip: 20us, RangeResult: 54us, Byte: 31ns}
-factors: {Validation: 1.0, Commit: 1.0, Disk: 0.818, Endorsement: 1.0, Chaincode: 1.0, Ordering: 1.0, Client: 1.0}
-network: {AddedDelay: 0us}
+peer:
+  Background: 0.003
+  CheckProposal: 114us
+  Simulate: 148us
+  StateRoundTrip: 93us
+  EndorseResult: 71us
+  ProposalByte: 11ns
+  GatewayEvaluate: 576us
+  GatewayEndorse: 583us
+  GatewayRemoteCall: 306us
+  ServeProposal: 245us
+  GatewaySubmit: 204us
+  GatewayCommitStatus: 115us
+  GatewayNotify: 46200ns
+  ValidateTransaction: 419us
+  ValidateByte: 40ns
+  StateValidateTransaction: 15us
+  AppendTransaction: 14us
+  CommitByte: 12ns
+  WriteStateTransaction: 14us
+  WriteHistoryTransaction: 37us
+  PrivateWriteSet: 50us
+  BlockByte: 6ns
+  ReceiveBlock: 263us
+  GossipMessage: 194us
+  ValidateBlock: 100us
+  AppendBlock: 200us
+  IndexBlock: 150us
+  WriteState: 50us
+  WriteHistory: 600us
+  GatewayBroadcast: 280us
+orderer:
+  BroadcastCost: 677us
+  BroadcastKilobyteCost: 23us
+  ForwardCost: 96800ns
+  ForwardKilobyteCost: 0ms
+  ForwardedCost: 96800ns
+  ForwardedKilobyteCost: 0ms
+  OrderCost: 15400ns
+  ProposeCost: 205us
+  ProposeKilobyteCost: 10500ns
+  StoreCost: 235us
+  StoreKilobyteCost: 0ms
+  SendCost: 59400ns
+  SendKilobyteCost: 0ms
+  ReceiveCost: 117us
+  ReceiveKilobyteCost: 10500ns
+  WriteCost: 749us
+  WriteKilobyteCost: 15us
+  DeliverCost: 374us
+  DeliverKilobyteCost: 5180ns
+  VerifyCost: 190us
+  VerifyKilobyteCost: 6us
+  DecideCost: 900us
+  DecideKilobyteCost: 25us
+  VoteCost: 310us
+client:
+  Propose: 46500ns
+  Evaluate: 84us
+  Endorse: 130us
+  Submit: 88us
+  CommitStatus: 98us
+  Byte: 2ns
+chaincode:
+  Invoke: 40us
+  StateRoundTrip: 20us
+  RangeResult: 54us
+  Byte: 31ns
+factors:
+  Validation: 1.0
+  Commit: 1.0
+  Disk: 0.818
+  Endorsement: 1.0
+  Chaincode: 1.0
+  Ordering: 1.0
+  Client: 1.0
+network:
+  AddedDelay: 0us
 measured:
   setup: Fabric 3.1.4 on a two-core VM
-  note: All processes shared two cores. Repeats of a real run typically differed by 10 %. The errors were known when the method was chosen, so they are not those of a blind test.
+  note: 'All processes shared two cores. Repeats of a real run typically differed by 10 %. The errors were known when the method was chosen, so they are not those of a blind test. Costs that the measurements did not determine: none.'
   source: doc/fabric-3-validation.rst
-  error: {of: measurements that were kept out of the fit, values: 114, median: 0.034, within15: 0.842, largest: 0.488}
-  range:
-    organizations: 2
-    peers: 2
-    orderers: [4, 7]
-    channels: 1
-    ordering: [BFT, etcdraft]
-    version: ['3.1']
-    stateDatabase: [LevelDB]
-    privateData: [false]
-    sdk: [fabric-gateway]
-    peerCores: 2
-    sharedHost: [true]
-    hostProfile: [epyc-go-1.19]
-    delay: [3.0e-05, 0.0262]
-    tps: [33.5, 228]
-    transactionsPerBlock: [1, 95.1]
-    envelopeBytes: 4000
+  error: {of: measurements that were kept out of the fit, values: 81, median: 0.06, within15: 0.79, largest: 0.488}
+  range: {organizations: 2, peers: 2, orderers: [4, 7], channels: 1, ordering: [BFT, etcdraft], version: ['3.1'], stateDatabase: [LevelDB], privateData: [false], sdk: [fabric-gateway], peerCores: 2, sharedHost: [true], hostProfile: [epyc-go-1.19], delay: [3.0e-05, 0.0262], tps: [0.45, 217], transactionsPerBlock: [1, 95.1], envelopeBytes: [4000, 4010]}

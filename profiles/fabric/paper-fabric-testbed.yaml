@@ -13,20 +13,25 @@
 #       {label: query device, operation: getDevice, txNumber: 2000, rateControl: *load}]' \
 #     -o ../../../profiles/fabric/paper-fabric-testbed.yaml
 name: paper-fabric-testbed
-description: "AMD EPYC 2.45 GHz, 2 cores shared by all processes, Linux x86_64"
-library: "Hyperledger Fabric 2.4.3, Go 1.19.8; Hyperledger Caliper 0.4.2, Node.js"
-host: { Slice: 1500us, SleeperCredit: 6ms }
-disk: { SyncLatency: 440us, SyncCost: 700us, WriteBandwidth: 8Gbps } # 4 KB 0.44 ms, 64 KB 0.52 ms, 700 KB 1.15 ms
-process: # an operating-system process; peers alone collect garbage and commit
+description: AMD EPYC 2.45 GHz, 2 cores shared by all processes, Linux x86_64
+library: Hyperledger Fabric 2.4.3, Go 1.19.8; Hyperledger Caliper 0.4.2, Node.js
+host:
+  Slice: 1500us
+  SleeperCredit: 6ms
+disk:
+  SyncLatency: 440us
+  SyncCost: 700us
+  WriteBandwidth: 8Gbps
+process:
   WakeUpCost: 96us
   BusyWakeUpShare: 0.2
-  ReturnEvery: { peer: 40 }
+  ReturnEvery: {peer: 40}
   PreemptAfter: 10ms
   SleepCost: 99us
-  ColdCost: { peer: 1100us, chaincode: 900us, client: 700us, orderer: 300us }
+  ColdCost: {peer: 1100us, chaincode: 900us, client: 700us, orderer: 300us}
   ColdAfter: 4ms
   Variation: 1.0
-  CollectionInterval: { peer: [650ms, 1950ms] }
+  CollectionInterval: {peer: [650ms, 1950ms]}
   AssistRatio: 2
   CollectionCost: 210ms
 peer:
@@ -50,7 +55,7 @@ peer:
   CommitByte: 12ns
   WriteStateTransaction: 14us
   WriteHistoryTransaction: 37us
-  PrivateWriteSet: 50us # fitted to Fabric 3.1.4: a peer's CPU time for private and public writes (doc/private-data.rst)
+  PrivateWriteSet: 50us
   BlockByte: 6ns
   ReceiveBlock: 877us
   GossipMessage: 194us
@@ -92,7 +97,18 @@ chaincode:
   StateRoundTrip: 20us
   RangeResult: 54us
   Byte: 31ns
+factors:
+  Validation: 1.0
+  Commit: 1.0
+  Disk: 1.0
+  Endorsement: 1.0
+  Chaincode: 1.0
+  Ordering: 1.0
+  Client: 1.0
+network:
+  AddedDelay: 0us
 measured:
   setup: a paper's read rate and Fabric 2.4.3 on a VM
-  note: The client's costs are fitted to the read rate that the paper publishes. All others are those of epyc-2-core.
+  note: 'The client''s costs are fitted to the read rate that the paper publishes. All others are those of epyc-2-core. Costs that the measurements did not determine: validation, commit, disk sync, endorsement, chaincode, ordering, waking up and network delay.'
   source: doc/paper-fabric.rst
+  range: {organizations: 2, peers: 4, orderers: 3, channels: 1, ordering: [etcdraft], version: ['2.4'], stateDatabase: [LevelDB], privateData: [false], sdk: [fabric-network], peerCores: 48, sharedHost: [false], hostProfile: [epyc-go-1.19], delay: 0.0151, tps: 4.31, transactionsPerBlock: 10, envelopeBytes: 5570}

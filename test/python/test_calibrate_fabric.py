@@ -5,15 +5,21 @@
 
 import shutil
 from pathlib import Path
+from unittest.mock import ANY
 
 import iotledger as il
+import numpy as np
 import pandas as pd
 import pytest
 import yaml
 from iotledger import cli
 from iotledger._base.places import PROFILES
 from iotledger._calibrate import fabric_trials
+from iotledger._calibrate.fabric_calibration import Calibration
+from iotledger._calibrate.fabric_costs import COSTS
+from iotledger._calibrate.fabric_fit import Fit
 from iotledger._calibrate.fabric_inputs import read_load
+from iotledger._calibrate.fabric_profile import Profile
 from iotledger._measured.peer_log import read_peer_log
 from iotledger.reproduce import validation
 
@@ -64,10 +70,11 @@ def test_doubled_factors_equal_cores_of_half_the_speed(host, factors, costs):
 def test_a_profile_scales_the_disk_and_lengthens_the_links(folder):
     Path("costs.yaml").write_text("name: a\ndescription: b\nlibrary: c\nfactors: { Disk: 5 }\n"
                                   "network: { AddedDelay: -600us }\n")
-    disk = {"syncLatency": "4400us"}  # ten times the default
 
-    found = run({"fabric.costs": str(folder / "costs.yaml"), "fabric.costFactors.disk": 2}).transactions
-    wanted = run({"network.link.delay": "400us", "hosts.peer.disk": disk, "hosts.orderer.disk": disk}).transactions
+    found = run({"fabric.costs": str(folder / "costs.yaml"), "fabric.costFactors.disk": 2,
+                 "hosts.orderer.disk.syncLatency": "3ms"}).transactions  # the profile leaves this disk alone
+    wanted = run({"network.link.delay": "400us", "hosts.peer.disk.syncLatency": "4400us",  # ten times the default
+                  "hosts.orderer.disk.syncLatency": "6ms"}).transactions
 
     pd.testing.assert_frame_equal(found, wanted)
 
@@ -151,10 +158,25 @@ def test_a_report_of_another_load_is_warned_of_and_its_labels_stay_text(capsys):
     assert "error" not in yaml.safe_load(Path("mine-costs.yaml").read_text())["measured"]
 
 
+@pytest.mark.parametrize("error, deviation, wanted", [
+    (0.02, 0.1, {"error": {"of": ANY, "values": 1, "median": 0.03, "within15": 1, "largest": 0.03}}),
+    (0.02, 1.0, {"estimated": True}),
+    (-0.97, 0.1, {"error": {"of": ANY, "values": 1, "fitted": True, "largest": 0.97}})])
+def test_a_profile_claims_a_small_error_only_if_the_fit_has_matched_and_determined_something(error, deviation, wanted):
+    figures = pd.DataFrame({"use": ["fitted", "held out"], "uncertainty": 0.05, "before": 1, "after": 1,
+                            "error_after": [error, 0.03]})
+    fit = Fit(np.zeros(len(COSTS) + 1), np.zeros(len(COSTS)), np.full(len(COSTS), deviation))
+
+    text = Calibration(Profile(None), fit, figures, {}, []).to_profile(Path("a.yaml"), "a network")
+
+    assert yaml.safe_load(text)["measured"] == {"setup": "a network", "note": ANY, "range": {}, **wanted}
+
+
 @pytest.mark.usefixtures("folder")
 @pytest.mark.parametrize("arguments, message", [
     ("--fabric mine.yaml", "expected a scenario, followed by a peer's log or a Caliper report"),
     ("--fabric quickstart report.csv", "expected a scenario with the section fabric"),
+    ("--fabric report.csv mine.yaml", "expected the scenario first"),
     ("--fabric mine.yaml missing.log", "missing.log"),
     ("--fabric mine.yaml mine.yaml", "mine.yaml: expected"),
     ("--fabric mine.yaml failed.csv", "failed.csv: expected a round with successful transactions"),

@@ -78,7 +78,7 @@ def test_a_network_that_is_saturated_only_in_reality_is_found(factor):
 
 
 def test_a_fit_that_runs_out_of_steps_determines_nothing():
-    assert fit(LOG, {"validation": 20_000})[1] == set()
+    assert fit(LOG, {"validation": 1e9})[1] == set()
 
 
 def test_held_out_figures_do_not_move_the_fit():

@@ -69,7 +69,7 @@ def test_the_line_and_the_box_say_where_a_sweep_leaves_the_range(study):
     words = " ".join(Page((study.folder / "report.html").read_text(encoding="utf-8")).words)
 
     assert str(trust) == ("The Fabric profile lab is extrapolated to 4 organizations (measured: 2; 1 of 2 points is "
-                          "outside). It was measured on <b>our</b> lab, with a median error of 7 %.")
+                          "outside). It was measured on <b>our</b> lab, with a median error of 7 % (largest: 30 %).")
     assert re.search(r"\nfailed: .*\ntrust:      The Fabric.*\n {12}\S.*$", str(study.answer))
     assert "Measured on <b>our</b> lab." in words
     assert "Latency (40 values): median error 7 %, 85 % within 15 %, largest error 30 %." in words

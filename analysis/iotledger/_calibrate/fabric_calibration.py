@@ -17,12 +17,14 @@ from .._base.points import parse_quantity
 from .._base.text import amount, clipped, listed
 from .._store import accuracy
 from . import fabric_fit
-from .fabric_costs import COSTS
+from .fabric_costs import COSTS, DELAY
 from .fabric_loads import Load, Use
 from .fabric_profile import LEAST, MOST, Profile
 from .fabric_trials import Trials
 
 OTHER_LOAD = 1.25  # ratio of a simulated and a measured count or rate from which the scenario has another load
+LEAST_DELAY = 0.1  # [ms] that is worth telling
+MISSED, PRECISE = 1.5, 0.1  # a fit has failed if a figure of at most this uncertainty is off by more than that ratio
 POOR = 0.25  # error of a fitted figure that is worth a warning
 
 
@@ -32,11 +34,17 @@ class Calibration:
 
     start: Profile
     fit: fabric_fit.Fit
-    # A row for each figure: load, figure, use, unit, measured; simulated `before` and `after` the fit; and their errors
-    # `error_before` and `error_after`, as simulated / measured - 1.
+    # A row for each figure: load, figure, use, unit, measured, uncertainty; simulated `before` and `after` the fit; and
+    # their errors `error_before` and `error_after`, as simulated / measured - 1.
     figures: pd.DataFrame
     range: dict[str, Any]  # as in a profile's `measured`
     warnings: Sequence[str]
+
+    @property
+    def added_delay(self) -> str:
+        """What the profile adds to each link's delay, such as `-0.25 ms`; empty if that is next to nothing."""
+        delay = 1e3 * self.start.delay + self.fit.changes[DELAY]
+        return f"{delay:.2f} ms" if abs(delay) >= LEAST_DELAY else ""
 
     def select(self, use: Use) -> pd.DataFrame:
         """The figures of one use that the simulation has too."""
@@ -44,14 +52,23 @@ class Calibration:
 
     def to_profile(self, output: Path, setup: str) -> str:
         """The text of the fitted profile. @param setup what was measured, in a few words"""
-        errors = self.select(Use.HELD_OUT)["error_after"]
-        error = {"error": accuracy.error_of(errors, of="measurements that were kept out of the fit")} if len(
-            errors) else {}
         undetermined = [cost.title for cost, own in zip(COSTS, self.fit.is_determined) if not own]
         caveats = [f"{listed(undetermined) or 'none'}.",
                    *["The scenario did not seem to describe the measured load."] * bool(len(_differ(self.figures))),
+                   *[f"The profile adds {self.added_delay} to the delay of each link."] * bool(self.added_delay),
                    *["The fit had not converged."] * (not self.fit.has_converged)]
-        return self.start.to_text(self.fit.changes, output, setup, {**error, "range": self.range}, " ".join(caveats))
+        return self.start.to_text(self.fit.changes, output, setup, {**self._get_error(), "range": self.range},
+                                  " ".join(caveats))
+
+    def _get_error(self) -> dict[str, Any]:
+        """The keys of `measured` that say how accurate the profile is."""
+        if len(missed := _find_missed(self.figures)):
+            return {"error": {"of": "measurements that the fit could not match", "values": len(missed), "fitted": True,
+                              "largest": round(float(missed["error_after"].abs().max()), 3)}}
+        if not self.fit.is_determined.any():  # a small error says nothing about costs that no figure depends on
+            return {"estimated": True}
+        errors = self.select(Use.HELD_OUT)["error_after"]
+        return {"error": accuracy.error_of(errors, "measurements that were kept out of the fit")} if len(errors) else {}
 
 
 def calibrate(loads: Sequence[Load], start: Profile, jobs: int | None,
@@ -72,8 +89,9 @@ def calibrate(loads: Sequence[Load], start: Profile, jobs: int | None,
                              lambda step: progress(f"fitting, step {step} of at most {fabric_fit.STEPS}", shares[step]))
         progress("simulating with the fitted costs", shares[-2])
         after = trials.evaluate(fit.changes)
-    table = pd.DataFrame([(load.name, own.name, own.use.value, own.unit, own.value) for load in loads
-                          for own in load.figures], columns=["load", "figure", "use", "unit", "measured"])
+    table = pd.DataFrame([(load.name, own.name, own.use.value, own.unit, own.value, own.uncertainty)
+                          for load in loads for own in load.figures],
+                         columns=["load", "figure", "use", "unit", "measured", "uncertainty"])
     table = table.assign(before=before, after=after, error_before=before / table["measured"] - 1,
                          error_after=after / table["measured"] - 1)
     return Calibration(start, fit, table, trials.get_range(fit.changes), [
@@ -91,6 +109,13 @@ def _get_link_delay(load: Load) -> float:
         return 0.0
 
 
+def _find_missed(figures: pd.DataFrame) -> pd.DataFrame:
+    """The fitted figures that show the fit to have failed."""
+    ratios = figures["error_after"] + 1
+    return figures[(figures["use"] == Use.FITTED.value) & (figures["uncertainty"] <= PRECISE)
+                   & ((ratios > MISSED) | (ratios < 1 / MISSED))]
+
+
 def _differ(figures: pd.DataFrame) -> pd.DataFrame:
     """The figures that show a simulated load to be another than the measured one."""
     ratios = figures["error_after"] + 1
@@ -106,6 +131,9 @@ def _check(figures: pd.DataFrame) -> list[str]:
                            f"{amount(row.after, row.unit)} simulated" for row in of_load.itertuples()]
             warnings.append(f"{load} does not seem to describe the measured load, so the fit may be wrong: "
                             f"{clipped('; '.join(differences))}")
+        if missed := list(_find_missed(rows)["figure"]):
+            warnings.append(f"the fit has failed to match {clipped(listed(missed))} of {load}, so do not rely on the "
+                            "profile for such a load; a peer's log would show which cost is wrong")
         fitted = rows[rows["use"] == Use.FITTED.value]
         if missing := list(fitted.loc[fitted["before"].isna(), "figure"]):
             warnings.append(f"the simulation of {load} has no {clipped(listed(missing, 'or'))}, so the fit leaves that "

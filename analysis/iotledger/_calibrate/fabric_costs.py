@@ -25,18 +25,19 @@ class Cost:
     is_of_peer: bool = False  # whether it is CPU time on a peer's host
 
 
+GRPC = "a gateway peer's log with its grpc.call_duration lines"
 # Where the measurements cannot tell two costs apart, the one with the larger spread takes the blame: a slow commit is
 # more often a slow disk, and a slow execution is more often the chaincode's language than the peer.
 COSTS = (
     Cost("validation", "validation", 0.5, "a peer's log with a hundred blocks or more", True),
     Cost("commit", "commit", 0.5, "a peer's log with both small and large blocks", True),
     Cost("disk", "disk sync", 1.2, "a peer's log with small blocks"),
-    Cost("endorsement", "endorsement", 0.5, "a gateway peer's log with its grpc.call_duration lines", True),
-    Cost("chaincode", "chaincode", 1.2, "an endorsing peer's log with its grpc.call_duration lines", True),
-    Cost("ordering", "ordering", 0.8, "a gateway peer's log with its Submit calls"),
+    Cost("endorsement", "endorsement", 0.5, GRPC, True),
+    Cost("chaincode", "chaincode", 1.2, GRPC, True),
+    Cost("ordering", "ordering", 0.8, GRPC),
     Cost("client", "client", 1.2, "a Caliper round of queries at the highest rate that the client reaches"),
     Cost("waking", "waking up", 0.5, "measurements at a much lower or a much higher load"),
-    Cost("delay", "network delay", 2.0, "a gateway peer's log with its grpc.call_duration lines"),
+    Cost("delay", "network delay", 2.0, GRPC),
 )
 WAKING, DELAY = len(COSTS) - 2, len(COSTS) - 1  # their places; the costs before them are a profile's `factors`
 IS_FACTOR = np.arange(len(COSTS)) != DELAY

@@ -27,7 +27,7 @@ Mask = NDArray[np.bool_]
 STEPS = 5  # full simulations after the first, at most
 PROBE = 0.6  # factor of a cost for its slopes. It is below 1, because a higher cost could saturate the network
 PROBE_DELAY = 0.5  # [ms]
-LONGEST_STEP = math.log(4)  # of a factor
+LONGEST_STEP = math.log(12)  # of a factor
 FAR = math.log(1.35)  # change of a figure after which the slopes are found again
 NEAR = 0.5  # standard deviations: the fit ends when it has simulated figures so close to those of the solution
 GAIN = 2.0  # of the sum of squares, that a cost must bring in order to change (Akaike)
@@ -35,6 +35,7 @@ REPAIR = 0.1  # or else the share by which it must bring a figure closer to its 
 OUTLIER = 2.0  # standard deviations, beyond which an error counts less than its square
 DETERMINED = 0.35  # largest standard deviation of a determined cost: of a factor's logarithm, or of the delay in ms
 NARROWED = 0.5  # and the largest share of the standard deviation that the cost had without the measurements
+Z = 1.96  # standard deviations of a 95 % interval
 LEAST_TIME = 0.1  # share of a simulated duration below which the linear model does not go
 
 
@@ -71,7 +72,9 @@ class Fit:
         """Whether the measurements determine a cost, and not what was expected without them."""
         sizes = np.where(IS_FACTOR, 1, np.maximum(1, np.abs(self.changes)))
         limits = np.minimum(DETERMINED, NARROWED * np.sqrt(TIES**2 @ SPREADS**2))
-        return np.array((self.deviations <= limits * sizes) & self.has_converged)
+        # If fewer parameters fit as well with a value outside the interval, the interval is too narrow.
+        is_inside = np.abs(self.changes - self.centers) <= Z * self.deviations
+        return np.array((self.deviations <= limits * sizes) & is_inside & self.has_converged)
 
 
 class _Model:

@@ -20,11 +20,11 @@ from .._figures.figures import CURVE_COLOURS, plain
 from .._store.accuracy import TOLERANCE
 from .fabric_calibration import POOR, Calibration
 from .fabric_costs import COSTS, DELAY
+from .fabric_fit import Z
 from .fabric_loads import Use
 
 MOST_ROWS = 24  # of the figures that are printed, and of those that are drawn by name
 MOST_LETTERS = 50  # of a figure's name in the plot
-Z = 1.96  # standard deviations of a 95 % interval
 
 
 def print_calibration(calibration: Calibration) -> None:
@@ -38,6 +38,10 @@ def print_calibration(calibration: Calibration) -> None:
             advice.setdefault(cost.advice, []).append(cost.title)
     for measurement, titles in advice.items():
         print(textwrap.fill(f"To determine {listed(titles)}, add {measurement}.", WIDTH))
+    if calibration.added_delay:
+        print(textwrap.fill(f"The profile adds {calibration.added_delay} to the delay of each link, in every scenario "
+                            "that uses it. To vary the delay later, move that time into the scenario's "
+                            "network.link.delay, and calibrate again.", WIDTH))
     for use, title in ((Use.FITTED, "fitted measurements"), (Use.HELD_OUT, "measurements kept out of the fit")):
         rows = calibration.select(use)
         if 0 < len(rows) <= MOST_ROWS:
@@ -118,6 +122,8 @@ def _sum_up(calibration: Calibration) -> list[str]:
              f"{100 * after.max():.0f} % (before: {100 * before.max():.0f} %). Within {100 * TOLERANCE:.0f} %: "
              f"{sum(after <= TOLERANCE)} (before: {sum(before <= TOLERANCE)})." if len(rows) else
              "There were too few measurements to keep some out of the fit, so the error of the profile is not known."]
+    if len(rows) and not calibration.fit.is_determined.any():
+        lines.append("No cost was determined, so that error says little about other loads, and the profile omits it.")
     if poor := sum(fitted["error_after"].abs() > POOR):
         lines.append(f"{poor} of the {len(fitted)} fitted {noun(len(fitted), 'measurements')} "
                      f"{'is' if poor == 1 else 'are'} still off by more than {100 * POOR:.0f} %. Check that the "

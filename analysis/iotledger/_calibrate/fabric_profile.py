@@ -58,7 +58,7 @@ class Profile:
         """The profile with these changes.
 
         @param output its file. If that is the starting profile, its comment, name and descriptions stay
-        @param setup what was measured @param measured the keys `error` and `range` of that section
+        @param setup what was measured @param measured the keys `error`, `estimated` and `range` of that section
         @param caveats sentences for its `note`, of which the first lists the costs that were not determined
         """
         keys, head = dict(self._keys), self._head
@@ -68,7 +68,7 @@ class Profile:
                     "name": output.stem if output else "trial", "description": setup,
                     "library": f"fitted, starting from {self.title}", "measured": {}}
         texts = {key: value for key, value in (keys.pop("measured", None) or {}).items()
-                 if key not in ("error", "range")}
+                 if key not in ("error", "estimated", "range")}
         if changes[WAKING] and "process" in keys:
             keys["process"] = {name: _scale(value, math.exp(changes[WAKING])) if name in OF_WAKING else value
                                for name, value in keys["process"].items()}

@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from .._calibrate.fabric_loads import Load
     from .._calibrate.fabric_profile import Profile
 
+MEASUREMENTS = (".html", ".htm", ".csv", ".log", ".gz")  # endings that no scenario has
 MOST_LETTERS = 50  # of what the profile says it was measured on
 
 
@@ -72,6 +73,8 @@ def _read_loads(options: argparse.Namespace, inputs: Path) -> list[Load]:
                     key_places.set_key(load.scenario.core, key.strip(), value, "--set")
         elif files:
             path = places.find_scenario(first)
+            if path.suffix.lower() in MEASUREMENTS:
+                raise BadInput(f"--fabric: expected the scenario first, then the logs and the report, got '{first}'")
             scenario = Scenario(load_scenario(argparse.Namespace(**vars(options), scenario=path, pcap=[])))
             notes += scenario.warnings
             load, own = read_load(str(first), scenario, files, options.hold_out, notes)

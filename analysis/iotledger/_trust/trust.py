@@ -156,6 +156,8 @@ def _text(rows: Sequence[tuple[_Row, Cost]], lines: int) -> str:
         versions = _sentences(row, cost)
         versions += [] if said else [shortened(versions[-1], most) for most in (140, 100, 60)]  # of a user's long names
         after = [MORE] * (place + 1 < len(notable))
+        if not after and cost.error and row.departures and all(own.weight < NOTABLE for own in row.departures):
+            versions = [f"{own} The report lists minor differences." for own in versions] + versions
         fitting = next((own for own in versions if len(wrapped(" ".join([*said, own, *after]))) <= lines), None)
         if not fitting:
             return " ".join([*said, MORE])
@@ -196,7 +198,8 @@ def _main_error(error: Mapping[str, Any]) -> str:
     for key, phrase in (("median", "a median error of {}"), ("mean", "a mean error of {}"),
                         ("largest", "errors of up to {}"), ("within15", "{} of the values within 15 %")):
         if key in error:
-            return phrase.format(_percent(error[key])) + " in the fit" * bool(error.get("fitted"))
+            largest = f" (largest: {_percent(error['largest'])})" if key == "median" and "largest" in error else ""
+            return phrase.format(_percent(error[key])) + largest + " in the fit" * bool(error.get("fitted"))
     raise AssertionError("`accuracy.read` asks for one of them")
 
 
