@@ -76,8 +76,7 @@ def loads(tables: Tables) -> dict[int, Properties]:
                     ["point", "run", "round", "submit_s", "committed_s", "envelope_bytes"]]
     preparing = {own["label"] for point in tables.points for own in entries_of(
         (tables.scenario(point.number).get("workload") or {}).get("rounds")) if own.get("report") is False}
-    if (is_reported := ~rows["round"].isin(list(map(str, preparing)))).any():
-        rows = rows[is_reported]
+    rows = rows[~rows["round"].isin(list(map(str, preparing)))]
     if rows.empty:
         return found
     rounds = rows.groupby(["point", "run", "round"])
