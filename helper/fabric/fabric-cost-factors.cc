@@ -46,6 +46,7 @@ FabricCostFactors::GetTypeId()
         add("Chaincode", &Factors::chaincode, "the CPU time of chaincode processes");
         add("Ordering", &Factors::ordering, "the CPU time of orderers");
         add("Client", &Factors::client, "the CPU time of Fabric client processes");
+        add("CouchDb", &Factors::couchDb, "the CPU time of CouchDB");
         return id;
     }();
     return tid;
@@ -61,6 +62,7 @@ FabricCostFactors::MultiplyBy(const FabricCostFactors& other)
     chaincode *= other.chaincode;
     ordering *= other.ordering;
     client *= other.client;
+    couchDb *= other.commit;
 }
 
 double
@@ -69,7 +71,7 @@ FabricCostFactors::GetOfProcess(const std::string& role) const
     return role == "peer"        ? endorsement
            : role == "chaincode" ? chaincode
            : role == "orderer"   ? ordering
-           : role == "couchdb"   ? commit
+           : role == "couchdb"   ? couchDb
                                  : client;
 }
 

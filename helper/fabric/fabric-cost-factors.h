@@ -28,6 +28,7 @@ struct FabricCostFactors : public Object
 {
     static TypeId GetTypeId();
 
+    /// Multiplies a profile's factors by a scenario's, whose commit also applies to CouchDB.
     void MultiplyBy(const FabricCostFactors& other);
 
     /// @return the factor of all work of a process. @param role peer, chaincode, orderer, client or
@@ -41,6 +42,8 @@ struct FabricCostFactors : public Object
     double chaincode{1};
     double ordering{1};
     double client{1};
+    /// Only a profile has it: a commit factor that was fitted with LevelDB says nothing of CouchDB.
+    double couchDb{1};
 };
 
 } // namespace iotledger

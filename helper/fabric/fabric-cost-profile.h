@@ -43,7 +43,7 @@ struct ProfileValue;
  *     couchdb                       attributes of CouchDbCosts
  *     orderer, client               attributes of FabricOrdererCosts and FabricClientCosts
  *     factors                       multiply groups of these costs: Validation, Commit, Disk,
- *                                   Endorsement, Chaincode, Ordering, Client
+ *                                   Endorsement, Chaincode, Ordering, Client, CouchDb
  *     network
  *       AddedDelay                  of the link of each orderer, peer and client; may be negative
  *

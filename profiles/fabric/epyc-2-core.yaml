@@ -18,20 +18,25 @@
 # - Waking up was tuned on reads with one in flight and on blocks of 256 KB, garbage collection on the spread of reads
 #   with 100 in flight, and ReturnEvery on blocks of 10 transactions.
 name: epyc-2-core
-description: "AMD EPYC 2.45 GHz, 2 cores shared by all processes, Linux x86_64"
-library: "Hyperledger Fabric 2.4.3, Go 1.19.8"
-host: { Slice: 1500us, SleeperCredit: 6ms }
-disk: { SyncLatency: 440us, SyncCost: 700us, WriteBandwidth: 8Gbps } # 4 KB 0.44 ms, 64 KB 0.52 ms, 700 KB 1.15 ms
-process: # an operating-system process; peers alone collect garbage and commit
-  WakeUpCost: 96us
+description: AMD EPYC 2.45 GHz, 2 cores shared by all processes, Linux x86_64
+library: Hyperledger Fabric 2.4.3, Go 1.19.8
+host:
+  Slice: 1500us
+  SleeperCredit: 6ms
+disk:
+  SyncLatency: 440us
+  SyncCost: 700us
+  WriteBandwidth: 8Gbps
+process:
+  WakeUpCost: 85us
   BusyWakeUpShare: 0.2
-  ReturnEvery: { peer: 40 }
+  ReturnEvery: {peer: 40}
   PreemptAfter: 10ms
-  SleepCost: 99us
-  ColdCost: { peer: 1100us, chaincode: 900us, client: 700us, orderer: 300us }
+  SleepCost: 88us
+  ColdCost: {peer: 976us, chaincode: 799us, client: 621us, orderer: 266us}
   ColdAfter: 4ms
   Variation: 1.0
-  CollectionInterval: { peer: [650ms, 1950ms] }
+  CollectionInterval: {peer: [650ms, 1950ms]}
   AssistRatio: 2
   CollectionCost: 210ms
 peer:
@@ -55,7 +60,7 @@ peer:
   CommitByte: 12ns
   WriteStateTransaction: 14us
   WriteHistoryTransaction: 37us
-  PrivateWriteSet: 50us # fitted to Fabric 3.1.4: a peer's CPU time for private and public writes (doc/private-data.rst)
+  PrivateWriteSet: 50us
   BlockByte: 6ns
   ReceiveBlock: 877us
   GossipMessage: 194us
@@ -96,7 +101,19 @@ chaincode:
   StateRoundTrip: 20us
   RangeResult: 54us
   Byte: 31ns
+factors:
+  Validation: 0.896
+  Commit: 1.36
+  Disk: 0.673
+  Endorsement: 1.04
+  Chaincode: 1.04
+  Ordering: 1.08
+  Client: 1.0
+network:
+  AddedDelay: 62us
 measured:
   setup: Fabric 2.4.3 on two-core VMs
-  note: All processes of a network shared two cores. Repeats of a real run often differed by more than 10 %. The errors were known when the method was chosen, so they are not those of a blind test.
+  note: 'All processes of a network shared two cores. Repeats of a real run often differed by more than 10 %. The errors were known when the method was chosen, so they are not those of a blind test. Costs that the measurements did not determine: none.'
   source: doc/fabric-validation.rst
+  error: {of: measurements that were kept out of the fit, values: 135, median: 0.072, within15: 0.785, largest: 0.383}
+  range: {organizations: 2, peers: 4, orderers: 3, channels: 1, ordering: [etcdraft], version: ['2.4'], stateDatabase: [LevelDB], privateData: [false], sdk: [fabric-gateway], peerCores: 2, sharedHost: [true], hostProfile: [epyc-go-1.19], delay: [3.0e-05, 0.016], tps: [0.446, 116], transactionsPerBlock: [1.15, 100], envelopeBytes: [4860, 6790]}

@@ -109,6 +109,6 @@ network:
   AddedDelay: 0us
 measured:
   setup: a paper's read rate and Fabric 2.4.3 on a VM
-  note: 'The client''s costs are fitted to the read rate that the paper publishes. All others are those of epyc-2-core. Costs that the measurements did not determine: validation, commit, disk sync, endorsement, chaincode, ordering, waking up and network delay.'
+  note: 'The client''s costs are fitted to the read rate that the paper publishes. All others are the starting values of epyc-2-core. Costs that the measurements did not determine: validation, commit, disk sync, endorsement, chaincode, ordering, waking up and network delay.'
   source: doc/paper-fabric.rst
-  range: {organizations: 2, peers: 4, orderers: 3, channels: 1, ordering: [etcdraft], version: ['2.4'], stateDatabase: [LevelDB], privateData: [false], sdk: [fabric-network], peerCores: 48, sharedHost: [false], hostProfile: [epyc-go-1.19], delay: 0.0151, tps: 4.31, transactionsPerBlock: 10, envelopeBytes: 5570}
+  range: {organizations: 2, peers: 4, orderers: 3, channels: 1, ordering: [etcdraft], version: ['2.4'], stateDatabase: [LevelDB], privateData: [false], sdk: [fabric-network], peerCores: 48, sharedHost: [false], hostProfile: [epyc-go-1.19], delay: 0.0151}

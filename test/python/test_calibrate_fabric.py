@@ -79,6 +79,17 @@ def test_a_profile_scales_the_disk_and_lengthens_the_links(folder):
     pd.testing.assert_frame_equal(found, wanted)
 
 
+@pytest.mark.parametrize("has_couchdb, ratio", [(False, 1), (True, 3)])
+def test_a_fitted_commit_scales_couchdb_only_if_the_measured_network_had_it(has_couchdb, ratio, folder):
+    changes = np.log([3 if cost.name == "commit" else 1 for cost in COSTS])
+    Path("costs.yaml").write_text(Profile(None, has_couchdb).to_text(changes))
+
+    plain, fitted = (run({"fabric.stateDatabase": "CouchDB", "fabric.costs": costs, "create.txNumber": 20}).resources
+                     .query("role == 'couchdb'")["process_cpu_s"].sum() for costs in ("none", "./costs.yaml"))
+
+    assert fitted / plain == pytest.approx(ratio, rel=0.15)
+
+
 def test_a_simulated_log_has_the_durations_of_the_tables_rounded_down():
     result = run({"results.peerLogs": True, "fabric.organizations": 1})
     blocks = result.blocks.set_index("number")
@@ -110,7 +121,7 @@ def test_the_costs_of_peers_with_half_the_speed_are_recovered_from_their_log(fol
     assert profile["measured"]["range"]["tps"] == pytest.approx(30, rel=0.15)
     assert Path("results/calibrate-mine-costs/errors.png").stat().st_size > 10_000
     assert "To determine client, add a Caliper round" in capsys.readouterr().out
-    fitted = run({"fabric.costs": str(folder / "mine-costs.yaml"), "seed": 7, "fabric.organizations": 2})
+    fitted = run({"fabric.costs": str(folder / "mine-costs.yaml"), "seed": 7})
     assert fitted.transactions["latency_s"].mean() == pytest.approx(real.transactions["latency_s"].mean(), rel=0.02)
     assert "the network of peer1.org1.log" in " ".join(str(fitted.answer.trust).split())
 
@@ -225,11 +236,10 @@ def test_a_folder_of_runs_is_fitted_on_the_runs_marked_fit():
     assert errors.query("use == 'fitted'")["error_after"].abs().max() < 0.15 < errors["error_before"].abs().min()
 
 
-def test_the_papers_testbed_has_the_measured_costs_but_for_one_multiple_of_the_client():
+def test_the_papers_testbed_starts_from_the_measured_costs_but_for_one_multiple_of_the_client():
     measured, paper = (yaml.safe_load((PROFILES / "fabric" / f"{name}.yaml").read_text(encoding="utf-8"))
                        for name in ("epyc-2-core", "paper-fabric-testbed"))
 
-    assert {key for key in measured | paper if measured.get(key) != paper.get(key)} == {
-        "name", "library", "client", "measured"}
+    assert all(paper[key] == measured[key] for key in ("host", "disk", "peer", "orderer", "chaincode"))
     assert [float(paper["client"][call].removesuffix("us")) / float(cost.removesuffix("us"))
             for call, cost in measured["client"].items() if call != "Byte"] == [pytest.approx(12.75, abs=0.01)] * 5

@@ -39,7 +39,8 @@ COSTS = (
     Cost("waking", "waking up", 0.5, "measurements at a much lower or a much higher load"),
     Cost("delay", "network delay", 2.0, GRPC),
 )
-WAKING, DELAY = len(COSTS) - 2, len(COSTS) - 1  # their places; the costs before them are a profile's `factors`
+# Places in a Vector. The costs before WAKING are a profile's `factors`.
+COMMIT, WAKING, DELAY = ([cost.name for cost in COSTS].index(name) for name in ("commit", "waking", "delay"))
 IS_FACTOR = np.arange(len(COSTS)) != DELAY
 # The fit's parameters are one for each cost, and a last one that all costs of a peer share: the speed of its cores.
 # changes = TIES @ parameters

@@ -15,7 +15,7 @@ import numpy as np
 import yaml
 
 from .._base.points import parse_quantity, yaml_text, yaml_value
-from .fabric_costs import COSTS, DELAY, WAKING, Vector
+from .fabric_costs import COMMIT, COSTS, DELAY, WAKING, Vector
 
 LEAST, MOST = 0.01, 100.0  # of a factor in a profile
 OF_WAKING = ("WakeUpCost", "SleepCost", "ColdCost")  # in the section process
@@ -30,9 +30,11 @@ HEAD = """\
 class Profile:
     """A cost profile, or the built-in costs."""
 
-    def __init__(self, path: Path | None):
-        """@param path of a profile that the simulator has accepted; None: the built-in costs"""
-        self.path = path
+    def __init__(self, path: Path | None, has_couchdb: bool = False):
+        """@param path of a profile that the simulator has accepted; None: the built-in costs
+        @param has_couchdb whether the measured network has it, so that its costs change with those of the commit
+        """
+        self.path, self._has_couchdb = path, has_couchdb
         text = _read(path) if path else "{}"
         self._head = "".join(itertools.takewhile(lambda line: line.startswith("#"), text.splitlines(keepends=True)))
         try:
@@ -41,6 +43,7 @@ class Profile:
             raise ValueError(f"{path}: expected valid YAML, got {' '.join(str(error).split())}") from None
         factors = self._keys.get("factors") or {}
         self._factors = np.array([_to_number(factors.get(cost.name.title(), 1)) for cost in COSTS[:WAKING]])
+        self._couchdb = _to_number(factors.get("CouchDb", 1))
         self.delay = _to_number((self._keys.get("network") or {}).get("AddedDelay", 0))  # [s]
 
     @property
@@ -74,6 +77,9 @@ class Profile:
                                for name, value in keys["process"].items()}
         factors = np.clip(self._factors * np.exp(changes[:WAKING]), LEAST, MOST)
         keys["factors"] = {cost.name.title(): float(f"{factor:.3g}") for cost, factor in zip(COSTS, factors)}
+        couchdb = self._couchdb * (math.exp(changes[COMMIT]) if self._has_couchdb else 1)
+        if couchdb != 1:
+            keys["factors"]["CouchDb"] = float(f"{np.clip(couchdb, LEAST, MOST):.3g}")
         keys["network"] = {"AddedDelay": f"{round(1e6 * self.delay + 1e3 * changes[DELAY])}us"}
         if measured is not None:
             note = f"{str(texts.get('note', '')).partition(UNDETERMINED)[0].strip()} {UNDETERMINED} {caveats}".strip()

@@ -99,7 +99,8 @@ def _find_start(loads: Sequence[Load]) -> Profile:
     names = list(dict.fromkeys(str(load.scenario.get("fabric.costs")) for load in loads))
     if len(names) > 1:
         raise BadInput(f"fabric.costs: expected the same profile in all scenarios, got {listed(names)}")
-    return Profile(None if names[0] == "none" else profile_facts.find_file("fabric.costs", names[0], Path()))
+    return Profile(None if names[0] == "none" else profile_facts.find_file("fabric.costs", names[0], Path()),
+                   any(load.scenario.get("fabric.stateDatabase") == "CouchDB" for load in loads))
 
 
 def _check_output(options: argparse.Namespace) -> Path:
