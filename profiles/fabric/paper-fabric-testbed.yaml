@@ -1,5 +1,5 @@
-# What the processes cost in the testbed of the IoT service platform's paper: those of epyc-2-core, which were
-# measured, but for the client. There it is a worker of Hyperledger Caliper, a program in Node.js. Nobody has
+# What the processes cost in the testbed of the IoT service platform's paper: the starting values of
+# epyc-2-core, but for the client. There it is a worker of Hyperledger Caliper, a program in Node.js. Nobody has
 # published what its calls take. Here each takes 12.75 times what it does in epyc-2-core's client (Event: its
 # default): the one number that was fitted, to the paper's 800 reads a second (figure 9). Byte is what a read of
 # 64 KB takes longer than one of 100 B in hyperledger/caliper-benchmarks (branch reports, Fabric 2.1.0, Node.js

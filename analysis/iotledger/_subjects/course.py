@@ -50,7 +50,8 @@ def over_time(tables: Tables, activity: Activity, letters: int = WHOLE_PAGE) -> 
         f"{'each sweep point' if len(courses) == len(tables.points) else 'the first sweep points'}. ")
     yield Section(
         f"{title_of(noun)} over time",
-        f"{runs}The plot shows how many {noun} {'succeeded or failed' if 'failed' in ends else 'succeeded'} per second. "
+        f"{runs}The plot shows how many {noun} succeeded "
+        f"{'or failed per second' if 'failed' in ends else 'per second; none failed'}. "
         f"{'Dashed lines mark faults. ' * any(faults.values())}{tables.tell_clock()}".strip(),
         plots, [(end, ENDS[end]) for end in ends], is_wide=is_one)
 
