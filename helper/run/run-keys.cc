@@ -208,8 +208,8 @@ BatteryRow::Describe()
             "cycle is unknown, as for a subscriber or a device program."),
         Column("keep_alives", &Row::keepAlives, "",
             "Number of MQTT keep-alive intervals in measured_s. Empty if the node sends no "
-            "keep-alive pings, or if it sends the same number of pings in every cycle of its "
-            "traffic."),
+            "keep-alive pings, or if it sends the same number of pings in every cycle of "
+            "its traffic."),
     });
     // clang-format on
     return table;

@@ -256,7 +256,7 @@ def test_a_simulation_agrees_with_its_own_log_and_table(tmp_path):
     result = il.run({"fabric": {"BatchTimeout": "100ms"}, "crypto": {"execution": "modelled"},
                      "results": {"peerLogs": True}, "workload": {"rounds": rounds}}, out=tmp_path / "mine")
 
-    log, own = (il.compare(result, next(result.folder.glob(name))) for name in ("logs/*.log", "caliper.csv"))
+    log, own = (il.compare(result, next(result.folder.glob(name))) for name in ("peer-logs/*.log", "caliper.csv"))
 
     assert len(log.notes) == 1 and not log.warnings + own.warnings + own.notes
     times = log.select(["validation", "commit"])

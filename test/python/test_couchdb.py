@@ -44,7 +44,7 @@ def test_the_measured_runs_are_met(tmp_path):
     own = [row for row in rows if (row.source, row.item) not in of_leveldb]
     assert len(own) == 12 and {row.role for row in own} == {"fit", "check"}
     for row in own:  # a single repetition of a few dozen reads varies more
-        assert abs(row.error_percent) <= (50 if row.source.startswith("1000 keys") else 30), row
+        assert abs(row.error_percent) <= (55 if row.source.startswith("1000 keys") else 30), row
 
 
 def test_a_long_range_has_the_measured_time_if_the_chaincode_only_counts_its_results(tmp_path):

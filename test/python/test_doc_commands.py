@@ -18,7 +18,7 @@ from iotledger._writing import findings
 ROOT = Path(__file__).resolve().parents[2]
 PAGES = [ROOT / "README.md", ROOT / "scenarios" / "README.md", *sorted((ROOT / "doc").glob("*.rst"))]
 OF_THE_SCRIPT = {"setup", "build", "install", "package", "test", "help", "--version"}  # Python does not parse these
-NOT_HERE = r"profile=\S+\.yaml$|format=parquet$"  # needs the reader's own profile, or an optional program
+NOT_HERE = r"(profile|costs)=\S+\.yaml$|format=parquet$"  # needs the reader's own profile, or an optional program
 LAUNCHER = r"(?:(?:mpiexec|taskset|time) [^\n]*?)?"
 
 

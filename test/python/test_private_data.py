@@ -225,7 +225,8 @@ def test_missing_data_outlasts_a_restart_and_is_reconciled(reconciles):
 
 def test_the_shipped_scenario_and_its_trace_name_the_wait(tmp_path):
     result = il.run("fabric-private-data", out=tmp_path / "out")
-    rows = result.transactions
+    rows = result.transactions[result.transactions["latency_s"] > 60]
+    rows = rows[rows["block"] == rows["block"].min()]  # later blocks wait behind this one
     spans = il.trace(result, f"transactions:{rows['latency_s'].idxmax()}").spans
     longest = spans.loc[spans["duration_s"].idxmax()]
 

@@ -181,4 +181,4 @@ def test_bad_input_is_refused_in_one_line_before_any_run(arguments, expected, tm
 
 
 def test_a_text_is_no_formula_in_the_table():
-    assert list(map(files._as_text, ["=1+1", "@a", "-3ms", "a"])) == ["'=1+1", "'@a", "-3ms", "a"]
+    assert list(map(files.as_text_cell, ["=1+1", "@a", "-3ms", "a"])) == ["'=1+1", "'@a", "-3ms", "a"]

@@ -80,13 +80,14 @@ def test_the_first_testbeds_delay_program_takes_no_more_than_was_measured(name, 
         """Per transaction [s], outside the processes of Fabric."""
         run = measured(name)
         result = il.run(make_scenario(dataclasses.replace(run, row={**run.row, "n": count}, settings=settings)))
-        samples = result.resources[result.resources["time_s"] > result.transactions.query(
-            "round == 'measured'")["submit_s"].min()]
-        return (2 * 0.25 * samples.groupby("time_s")["cpu_util"].first().sum() - samples["process_cpu_s"].sum()) / count
+        samples = result.resources.groupby("time_s").agg({"cpu_util": "first", "process_cpu_s": "sum"})
+        others = 2 * samples["cpu_util"] * samples.index.to_series().diff() - samples["process_cpu_s"]
+        return others[others.index > result.transactions.query("round == 'measured'")["submit_s"].min()].sum() / count
 
     wan = measured("g-wan-unloaded-2s").settings
 
-    assert most / 3 < get_other_cpu(wan) - get_other_cpu({**wan, "network.link.delayCost": "0s"}) <= most
+    used = get_other_cpu(wan) - get_other_cpu({**wan, "network.link.delayCost": "0s"})
+    assert most / 3 < used <= most
 
 
 def speed(run):

@@ -45,6 +45,10 @@ def lines(answer: Answer) -> list[str]:
         table = without_rule if len(without_rule) <= room else _grid(answer) or table
     if len(table) > room:
         table = _table(answer, answer.table, room)
+    if len(table) > room:  # it is down to its fewest rows
+        trust = trust_lines(answer.trust, is_brief=True)
+        bottom = [line for line in bottom if line not in trust[1:]]
+        bottom = [shortened(f"{line} …", WIDTH) if trust[1:] and line == trust[0] else line for line in bottom]
     gap = [""] * (len(table) + 2 <= room)
     return [*top, *gap, *table, *gap, *bottom, *_requirement(answer)]
 
