@@ -26,59 +26,62 @@ namespace iotledger
 PeerLogs::PeerLogs(const FabricNetwork& network)
     : m_epoch(network.GetEpoch())
 {
+    for (const auto& peer : network.GetPeers())
+    {
+        Watch(*peer, m_logs[peer->GetEnvironment().name]);
+    }
+}
+
+void
+PeerLogs::Watch(FabricPeer& peer, std::string& log) const
+{
     using Text = const std::string&;
     const auto whole = [](Time time) {
         return std::to_string(time.GetNanoSeconds() / 1'000'000) + "ms";
     };
-    for (const auto& peer : network.GetPeers())
-    {
-        auto& log = m_logs[peer->GetEnvironment().name];
-        peer->TraceConnectWithoutContext(
-            "BlockTimed",
-            MakeSink<Text, uint64_t, uint32_t, Time, Time>(
-                [this, &log, whole](Text channel,
-                                    uint64_t number,
-                                    uint32_t transactions,
-                                    Time validation,
-                                    Time commit) {
-                    const auto block = " block [" + std::to_string(number) + "] ";
-                    Add(log,
-                        Simulator::Now() - commit,
-                        "committer.txvalidator",
-                        "Validate",
-                        "[" + channel + "] Validated" + block + "in " + whole(validation));
-                    Add(log,
-                        Simulator::Now(),
-                        "kvledger",
-                        "commit",
-                        "[" + channel + "] Committed" + block + "with " +
-                            std::to_string(transactions) + " transaction(s) in " + whole(commit));
-                }));
-        peer->TraceConnectWithoutContext(
-            "ChaincodeFinished",
-            MakeSink<Text, Text, Text, Time>(
-                [this, &log, whole](Text channel, Text transaction, Text chaincode, Time duration) {
-                    Add(log,
-                        Simulator::Now(),
-                        "endorser",
-                        "callChaincode",
-                        "finished chaincode: " + chaincode + " duration: " + whole(duration) +
-                            " channel=" + channel + " txID=" + transaction.substr(0, 8));
-                }));
-        peer->TraceConnectWithoutContext(
-            "CallAnswered",
-            MakeSink<Text, Text, Time>([this, &log](Text method, Text code, Time duration) {
-                const auto slash = method.rfind('/');
+    peer.TraceConnectWithoutContext(
+        "BlockTimed",
+        MakeSink<Text, uint64_t, uint32_t, Time, Time>([this, &log, whole](Text channel,
+                                                                           uint64_t number,
+                                                                           uint32_t transactions,
+                                                                           Time validation,
+                                                                           Time commit) {
+            const auto block = " block [" + std::to_string(number) + "] ";
+            Add(log,
+                Simulator::Now() - commit,
+                "committer.txvalidator",
+                "Validate",
+                "[" + channel + "] Validated" + block + "in " + whole(validation));
+            Add(log,
+                Simulator::Now(),
+                "kvledger",
+                "commit",
+                "[" + channel + "] Committed" + block + "with " + std::to_string(transactions) +
+                    " transaction(s) in " + whole(commit));
+        }));
+    peer.TraceConnectWithoutContext(
+        "ChaincodeFinished",
+        MakeSink<Text, Text, Text, Time>(
+            [this, &log, whole](Text channel, Text transaction, Text chaincode, Time duration) {
                 Add(log,
                     Simulator::Now(),
-                    "comm.grpc.server",
-                    "func1",
-                    "unary call completed grpc.service=" + method.substr(1, slash - 1) +
-                        " grpc.method=" + method.substr(slash + 1) + " grpc.code=" + code +
-                        " grpc.call_duration=" + std::to_string(duration.GetSeconds() * 1e3) +
-                        "ms");
+                    "endorser",
+                    "callChaincode",
+                    "finished chaincode: " + chaincode + " duration: " + whole(duration) +
+                        " channel=" + channel + " txID=" + transaction.substr(0, 8));
             }));
-    }
+    peer.TraceConnectWithoutContext(
+        "CallAnswered",
+        MakeSink<Text, Text, Time>([this, &log](Text method, Text code, Time duration) {
+            const auto slash = method.rfind('/');
+            Add(log,
+                Simulator::Now(),
+                "comm.grpc.server",
+                "func1",
+                "unary call completed grpc.service=" + method.substr(1, slash - 1) +
+                    " grpc.method=" + method.substr(slash + 1) + " grpc.code=" + code +
+                    " grpc.call_duration=" + std::to_string(duration.GetSeconds() * 1e3) + "ms");
+        }));
 }
 
 void

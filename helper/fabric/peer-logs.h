@@ -19,6 +19,7 @@ namespace iotledger
 {
 
 class FabricNetwork;
+class FabricPeer;
 
 /**
  * @ingroup iot-ledger
@@ -38,6 +39,7 @@ class PeerLogs
     void Write(const std::string& folder) const;
 
   private:
+    void Watch(FabricPeer& peer, std::string& log) const;
     /// Adds a line to @p log. @param logger, function the source of the line in Fabric
     void Add(std::string& log,
              Time time,

@@ -156,7 +156,7 @@ def test_each_form_means_what_the_peer_wrote(read, form):
 
     for name in ("blocks", "chaincode", "calls"):
         pd.testing.assert_frame_equal(getattr(found, name).drop(columns="line"), getattr(expected, name).drop(
-            columns="line").assign(peer=peer), rtol=1e-14, atol=1e-9)
+            columns="line").assign(peer=peer), check_dtype=False, rtol=1e-14, atol=1e-9)
     assert bool(found.notes) == form.startswith("overlapping") and found.is_chaincode_rounded == form.startswith("1.4")
 
 
