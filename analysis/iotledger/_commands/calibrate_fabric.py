@@ -24,6 +24,7 @@ if TYPE_CHECKING:
     from .._calibrate.fabric_profile import Profile
 
 MEASUREMENTS = (".html", ".htm", ".csv", ".log", ".gz")  # endings that no scenario has
+STARTS = {"2": "epyc-2-core", "3": "epyc-2-core-3.1"}  # the bundled profiles, by Fabric's major version
 MOST_LETTERS = 50  # of what the profile says it was measured on
 
 
@@ -99,6 +100,9 @@ def _find_start(loads: Sequence[Load]) -> Profile:
     names = list(dict.fromkeys(str(load.scenario.get("fabric.costs")) for load in loads))
     if len(names) > 1:
         raise BadInput(f"fabric.costs: expected the same profile in all scenarios, got {listed(names)}")
+    version = str(loads[0].scenario.get("fabric.version"))
+    if names[0] in ("none", *STARTS.values()) and names[0] != (best := STARTS.get(version[0], names[0])):
+        warn([f"for Fabric {version}, start from fabric.costs: {best}, which was measured on that major version"])
     return Profile(None if names[0] == "none" else profile_facts.find_file("fabric.costs", names[0], Path()),
                    any(load.scenario.get("fabric.stateDatabase") == "CouchDB" for load in loads))
 
