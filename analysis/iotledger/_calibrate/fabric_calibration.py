@@ -13,8 +13,8 @@ from typing import Any, Callable, Sequence
 import numpy as np
 import pandas as pd
 
-from .._base.points import parse_quantity
 from .._base.text import amount, clipped, listed
+from .._find.limit_length import number
 from .._store import accuracy
 from . import fabric_fit
 from .fabric_costs import COSTS, DELAY
@@ -104,7 +104,7 @@ def calibrate(loads: Sequence[Load], start: Profile, jobs: int | None,
 def _get_link_delay(load: Load) -> float:
     """[s]; 0 if a link profile sets it."""
     try:
-        return (parse_quantity(load.scenario.get("network.link.delay")) or (0.0,))[0]
+        return number(load.scenario.get("network.link.delay"))
     except KeyError:
         return 0.0
 

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import codecs
 import itertools
 import math
 from pathlib import Path
@@ -15,6 +14,7 @@ import numpy as np
 import yaml
 
 from .._base.points import parse_quantity, yaml_text, yaml_value
+from .._store.accuracy import decode
 from .fabric_costs import COMMIT, COSTS, DELAY, WAKING, Vector
 
 LEAST, MOST = 0.01, 100.0  # of a factor in a profile
@@ -35,7 +35,7 @@ class Profile:
         @param has_couchdb whether the measured network has it, so that its costs change with those of the commit
         """
         self.path, self._has_couchdb = path, has_couchdb
-        text = _read(path) if path else "{}"
+        text = decode(path.read_bytes()) if path else "{}"
         self._head = "".join(itertools.takewhile(lambda line: line.startswith("#"), text.splitlines(keepends=True)))
         try:
             self._keys: dict[str, Any] = yaml_value(text)
@@ -92,16 +92,10 @@ class Profile:
 def is_profile(path: Path) -> bool:
     """Whether a file is a Fabric cost profile, or empty."""
     try:
-        keys = yaml_value(_read(path))
+        keys = yaml_value(decode(path.read_bytes()))
     except (yaml.YAMLError, ValueError):
         return False
     return keys is None or isinstance(keys, dict) and {"name", "library"} <= set(keys) and "operations" not in keys
-
-
-def _read(path: Path) -> str:
-    content = path.read_bytes()
-    is_wide = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    return content.decode("utf-16" if is_wide else "utf-8-sig", errors="replace")
 
 
 def _scale(value: Any, factor: float) -> Any:

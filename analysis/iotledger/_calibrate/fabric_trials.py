@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Simulates the loads of a fit with changed costs, within a budget of CPU time.
 
-The budget counts expected time, not measured time, so a fit gives the same result on every machine.
+The budget counts expected time, not measured time, so a machine's speed does not change a fit.
 """
 
 from __future__ import annotations
@@ -17,7 +17,8 @@ from typing import Any, Mapping, NamedTuple, Sequence
 import numpy as np
 import pandas as pd
 
-from .._base.points import expand, expected_seconds, parse_quantity, yaml_value
+from .._base.points import expand, expected_seconds, yaml_value
+from .._find.limit_length import batch_timer, number
 from .._results.result import Result
 from .._runs import sweeps
 from .._runs.scenario import Scenario
@@ -104,11 +105,11 @@ class Trials:
         if not trials:
             return []
         points, out = [], self._folder / "runs"
-        for number, (changes, _, scenario) in enumerate(trials, 1):
-            costs = self._folder / f"costs-{number}.yaml"
+        for count, (changes, _, scenario) in enumerate(trials, 1):
+            costs = self._folder / f"costs-{count}.yaml"
             costs.write_text(self._profile.to_text(changes), encoding="utf-8")
             point, = expand(scenario.copy().set("fabric.costs", str(costs)).core)
-            points.append(dataclasses.replace(point, number=number, folder=f"{number:04}"))
+            points.append(dataclasses.replace(point, number=count, folder=f"{count:04}"))
         plan = sweeps.plan_points(points, repetitions, out)
         with sweeps.locked(out):
             sweeps.make_runs(plan, sweeps.prepare(plan), self._jobs)
@@ -133,8 +134,7 @@ class Trials:
         before = scenarios
         scenarios = [_at_message_level(own) for own in scenarios]
         if any(own.get("network.fidelity") != old.get("network.fidelity") for own, old in zip(scenarios, before)):
-            self.notes.append("To save time, the fit simulates whole messages, not packets "
-                              "(network.fidelity: message).")
+            self.notes.append("To save time, the fit simulates at message level (network.fidelity: message).")
         share = get_share()
         scenarios = [_shorten(own, share) for own in scenarios]
         whole, short = (sum(own.core.transactions for own in every) for every in (before, scenarios))
@@ -167,23 +167,17 @@ def _shorten(scenario: Scenario, share: float) -> Scenario:
     """The scenario with each round cut to about this share. Faults happen at fixed times, so they forbid that."""
     keys = yaml_value(scenario.to_yaml())
     rounds = keys.get("workload", {}).get("rounds")
-    if share >= 1 or not rounds or any(_to_number(fault.get("at")) for fault in keys.get("faults") or ()):
+    if share >= 1 or not rounds or any(number(fault.get("at")) for fault in keys.get("faults") or ()):
         return scenario
-    fabric = keys["fabric"]
-    timer = _to_number(fabric["SmartBFT"]["RequestBatchMaxInterval"] if fabric["OrdererType"] == "BFT"
-                       else fabric["BatchTimeout"])
+    fabric, (_, timer) = keys["fabric"], batch_timer(keys)
     options = [own.get("rateControl", {}).get("opts") or {} for own in rounds]
-    in_flight = max(_to_number(own.get(name)) for own in options for name in ("slots", "transactionLoad"))
-    per_block = min(timer * max(_to_number(own.get("tps")) for own in options), fabric["BatchSize"]["MaxMessageCount"])
+    in_flight = max(number(own.get(name)) for own in options for name in ("slots", "transactionLoad"))
+    per_block = min(timer * max(number(own.get("tps")) for own in options), fabric["BatchSize"]["MaxMessageCount"])
     # Rounds of the same length get the same length again, because one may read what another has written.
     fewest = {"txNumber": max(FEWEST_TRANSACTIONS, FEWEST_TURNS * in_flight, FEWEST_BLOCKS * per_block),
               "txDuration": FEWEST_BLOCKS * max(timer, 1)}
     for own in rounds:
         for key, least in fewest.items():
-            if (length := _to_number(own.get(key))) > least:
+            if (length := number(own.get(key))) > least:
                 own[key] = math.ceil(max(share * length, least))
     return scenario.copy().set("workload.rounds", rounds)
-
-
-def _to_number(value: Any) -> float:
-    return (parse_quantity(value) or (0.0,))[0]

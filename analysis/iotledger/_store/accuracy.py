@@ -75,13 +75,18 @@ def check_file(path: str | os.PathLike[str]) -> Measured | None:
     return read(top[KEY], str(path)) if KEY in top else None
 
 
+def decode(content: bytes) -> str:
+    """The text of a profile, which is in UTF-8 or UTF-16."""
+    is_wide = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+    return content.decode("utf-16" if is_wide else "utf-8-sig", errors="replace")
+
+
 def compose(content: bytes, file: str) -> dict[str, yaml.Node]:
     """The top-level entries of a profile; none if only the simulator's more lenient parser can read it.
 
     @throws ValueError if such a file has the key `measured`
     """
-    is_wide = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    text = content.decode("utf-16" if is_wide else "utf-8-sig", errors="replace")
+    text = decode(content)
     parse: Callable[..., yaml.Node | None] = yaml.compose
     try:
         return entries(parse(text, getattr(yaml, "CBaseLoader", yaml.BaseLoader)))
