@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The command line: what users type, see and get as exit code."""
 
+import contextlib
 import errno
 import json
 import os
@@ -317,10 +318,13 @@ def test_rounds_that_were_wanted_decide_whether_something_worked(tmp_path, round
     assert failures.find(Tables(tmp_path, [point])) == ({1: line} if line else {})
 
 
-def children_of(process):
-    """Processes started by one."""
-    path = Path(f"/proc/{process}/task")
-    return [int(child) for task in path.glob("*/children") for child in task.read_text().split()]
+def descendants(process):
+    """Processes started by one, directly or not: of a sweep, the fork server and the runs."""
+    children = []
+    with contextlib.suppress(FileNotFoundError, ProcessLookupError):  # it has just ended
+        for task in Path(f"/proc/{process}/task").glob("*/children"):
+            children += map(int, task.read_text().split())
+    return [*children, *(own for child in children for own in descendants(child))]
 
 
 def test_interrupt_stops_at_once_and_the_same_command_resumes(scenario, tmp_path):
@@ -332,10 +336,10 @@ def test_interrupt_stops_at_once_and_the_same_command_resumes(scenario, tmp_path
                                text=True)
     deadline = time.monotonic() + 120
     # Longest first: both repetitions of a point start before the next point's.
-    while len(stamps(folder)) < 1 or len(children_of(process.pid)) < 2:
+    while len(stamps(folder)) < 1 or len(descendants(process.pid)) < 3:
         assert process.poll() is None and time.monotonic() < deadline
         time.sleep(0.05)
-    workers = children_of(process.pid)
+    workers = descendants(process.pid)
     process.send_signal(signal.SIGINT)
     said = process.communicate(timeout=60)[1]
     assert process.returncode == 1
@@ -369,7 +373,7 @@ def test_workers_end_with_their_parent(scenario, tmp_path, signal_number, patien
                tmp_path / "out", "--set", "test.sleep=600", "--set", "sweep={repetitions: 2}"]
     environment = {**os.environ, "PYTHONPATH": os.pathsep.join([HERE, ANALYSIS])}
     process = subprocess.Popen(command, env=environment, stderr=subprocess.DEVNULL)
-    while len(workers := children_of(process.pid)) < 2:
+    while len(workers := descendants(process.pid)) < (3 if patience else 1):
         assert process.poll() is None
     time.sleep(patience)  # without any, they are not yet ready to run
     process.send_signal(signal_number)

@@ -22,6 +22,7 @@ from .._results import conditions, merge
 from .._results.conditions import USED
 from .._results.result import Result
 from .._runs import sweeps
+from .._runs.fork_server import SERVERS
 from .._runs.scenario import Scenario, ScenarioLike
 from .._subjects import load
 from .._trust import trust as trusts
@@ -120,7 +121,7 @@ class Search:
         @throws FileExistsError if the folder has other results, and what `Runner.run` does
         """
         runner = Runner(self.key, self.clauses, self._load, out, jobs, progress, say)
-        with sweeps.locked(out):
+        with sweeps.locked(out), SERVERS.kept():
             if (out / "scenario.yaml").exists():
                 raise FileExistsError(f"{out}: expected a folder for a search, found the results of a scenario")
             variants = self._fitting([self._start], runner)

@@ -13,12 +13,12 @@ import contextlib
 from typing import TYPE_CHECKING, Callable
 
 from .executors import join_job
+from .fork_server import SERVERS, Child
 
 if TYPE_CHECKING:
-    import subprocess
     from multiprocessing.connection import Connection
 
-Start = Callable[[tuple[int, int, int]], "subprocess.Popen[bytes]"]  # gets rank, size and the worker's pipe
+Start = Callable[[tuple[int, int, int]], Child]  # gets rank, size and the worker's pipe
 
 
 def run_on_all(start: Start) -> int:
@@ -29,6 +29,7 @@ def run_on_all(start: Start) -> int:
     return int(max(codes, key=abs))
 
 
+@SERVERS.kept()
 def _take_part(start: Start) -> int:
     from multiprocessing import Pipe
 

@@ -36,6 +36,7 @@ from .._results import conditions, merge
 from .._store import folders, manifest, profile_facts
 from .._store.inputs import UP, Inputs, add_modules
 from . import executors
+from .fork_server import SERVERS
 from .workers import Outcome, Parcel, Task, UnderWay, run_in_process
 
 if TYPE_CHECKING:
@@ -286,7 +287,7 @@ def make_runs(plan: Plan, waiting: Sequence[Task], jobs: int | None = None, exec
         return
     progress = progress or Silent()
     try:
-        with executors.opened(executor, jobs) as (executor, jobs):
+        with SERVERS.kept(), executors.opened(executor, jobs) as (executor, jobs):
             progress.begin(len(plan.tasks), len(plan.tasks) - len(waiting), jobs,
                            max(sum(plan.costs[task] for task in waiting) / jobs, *(plan.costs[task] for task in waiting)))
             failures = _run_all(waiting, plan.costs, jobs, executor, progress)

@@ -1,15 +1,16 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""One run in a process of its own: `python3 -m iotledger._runs.worker PARENT`, started by `workers`.
+"""One run in a process of its own: `python3 -m iotledger._runs.worker` is the fork server that `workers` starts.
 
-It reads a task as JSON from standard input, runs it and writes the run's files and its manifest
+Each of its children gets a task as JSON, runs it and writes the run's files and its manifest
 into the task's folder. What goes wrong is said on standard error, with exit code 1, or with
 `workers.OWN_ERROR` for an exception of the user's code, or a real chaincode that has left a log.
 """
 
 from __future__ import annotations
 
+import contextlib
 import importlib
 import json
 import os
@@ -23,8 +24,9 @@ from functools import partial
 from pathlib import Path
 from typing import Any, Callable, Mapping
 
-from .._base import interrupts
-from .._store import manifest
+from .._base.points import yaml_value
+from .._store import manifest, profile_facts
+from . import fork_server
 
 REPORT_SECONDS = 0.5  # between two reports to the sweep
 
@@ -68,12 +70,17 @@ def find(reference: str) -> RunPoint:
     return getattr(importlib.import_module(module), name)
 
 
+def _run_point_of(task: Mapping[str, Any]) -> RunPoint:
+    parcel = task.get("parcel")
+    return partial(find("iotledger._runs.worker_parts:run_point"), parcel=parcel) if parcel else find(task["runPoint"])
+
+
 def execute(task: Mapping[str, Any]) -> None:
     """Runs one task: `scenario` (file), `run`, `out` (folder), `digest`, `runPoint`, `traces`,
     `warnings`, `written`, `origins`, `parcel` if it has parts in Python, and `cores` and `rank` if it is cut."""
     began = manifest.clocks()
     parcel = task.get("parcel")
-    run = partial(find("iotledger._runs.worker_parts:run_point"), parcel=parcel) if parcel else find(task["runPoint"])
+    run = _run_point_of(task)
     if task["traces"]["pcap"]:  # a file per node, all open at once
         most = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
         resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
@@ -120,14 +127,23 @@ def _report(mark: Path) -> None:
         time.sleep(REPORT_SECONDS)
 
 
+def _prepare(request: bytes) -> None:
+    """Loads what the first run needs in the fork server, so that all runs share it."""
+    with contextlib.suppress(Exception):  # the run meets the same error, and reports it
+        task = json.loads(request)
+        _run_point_of(task)
+        text = Path(task["scenario"]).read_text(encoding="utf-8")
+        manifest.versions(text)
+        profile_facts.of_run(yaml_value(text), Path(task["scenario"]).parent)
+        load(task["scenario"], {})  # with it, the libraries of its sections
+
+
 def main() -> int:
     """Entry point."""
     signal.signal(signal.SIGINT, signal.SIG_DFL)  # a run in C++ code could not stop otherwise
-    interrupts.end_with_parent()
-    request = sys.stdin.read()  # to its end, which comes early if the parent dies
-    if os.getppid() != int(sys.argv[1]):
-        return 1  # the parent died before it could be watched
+    request, pipes = fork_server.serve(_prepare)
     task = json.loads(request)
+    task["rank"] = task["rank"] and (*task["rank"][:2], *pipes)
     threading.Thread(target=_report, args=(Path(task["mark"]),), daemon=True).start()
     try:
         execute(task)
@@ -143,6 +159,8 @@ def main() -> int:
     except MemoryError:
         print("this machine does not have enough memory", file=sys.stderr)
         return 1
+    if not task.get("parcel"):  # only the user's code may have left Python something to do at its exit
+        os._exit(0)
     return 0
 
 

@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Runs in fresh processes: one process per run, whatever executor hands them out.
 
-A process of its own keeps a crash to the one run and makes the peak memory that run's. Files appear
-under the run's name only when the run is complete.
+A process of its own keeps a crash to the one run and makes the peak memory that run's. It is forked from one
+that has loaded the simulator. Files appear under the run's name only when the run is complete.
 
 A sweep and its runs tell each other how they are by the sweep's folder alone, which all machines see:
 a run under way has a file in `.running`, in which stands how much time it has simulated [s], and ends
@@ -14,14 +14,12 @@ itself when that folder is gone.
 from __future__ import annotations
 
 import base64
-import contextlib
 import glob
 import json
 import os
 import platform
 import shutil
 import signal
-import subprocess
 import sys
 import time
 from dataclasses import asdict, dataclass, field
@@ -31,6 +29,7 @@ from typing import Iterable
 
 from .._base.traces import Traces
 from .._store.inputs import Roots, add_modules
+from .fork_server import SERVERS, Child
 from .partition_ranks import run_on_all
 
 STDERR_LINES = 3  # last lines of a failed run's standard error that are shown
@@ -136,7 +135,9 @@ def run_in_process(task: Task) -> Outcome:
         shutil.rmtree(part, ignore_errors=True)
         part.mkdir()
         task.log.write_bytes(b"")
-        code = run_on_all(partial(_start_worker, task, part)) if task.has_ranks else _start_worker(task, part).wait()
+        with SERVERS.kept():
+            start = partial(_start_worker, task, part)
+            code = run_on_all(start) if task.has_ranks else start().wait()
         if code == 0:
             shutil.rmtree(folder, ignore_errors=True)
             os.replace(part, folder)
@@ -156,7 +157,7 @@ def run_in_process(task: Task) -> Outcome:
     return Outcome(task, time.monotonic() - began, error, traceback)
 
 
-def _start_worker(task: Task, part: Path, rank: tuple[int, int, int] | None = None) -> subprocess.Popen[bytes]:
+def _start_worker(task: Task, part: Path, rank: tuple[int, int, int] | None = None) -> Child:
     """Starts a run's process. @param rank of an MPI job: its number, how many there are, and a pipe to the others"""
     request = {"scenario": task.scenario, "run": task.run, "out": str(part), "mark": str(task.mark),
                "digest": task.digest, "runPoint": task.run_point, "traces": task.traces.arguments(),
@@ -169,13 +170,9 @@ def _start_worker(task: Task, part: Path, rank: tuple[int, int, int] | None = No
     environment = {"PYTHONHASHSEED": "0",  # so that a set of texts has the same order in each run
                    **tuned_environment(), **dict(task.environment), "PYTHONPATH": os.pathsep.join(filter(None, paths))}
     with open(task.log, "ab") as log:
-        process = subprocess.Popen(
-            [sys.executable, "-P", "-m", "iotledger._runs.worker", str(os.getpid())], env=environment,
-            cwd=task.directory, stdin=subprocess.PIPE, stdout=log, stderr=log, pass_fds=rank[2:] if rank else ())
-    assert process.stdin
-    with contextlib.suppress(BrokenPipeError), process.stdin as pipe:  # its exit code says why
-        pipe.write(json.dumps(request).encode())
-    return process
+        server = SERVERS.get([sys.executable, "-P", "-m", "iotledger._runs.worker"], environment, task.directory,
+                             log.fileno())
+        return server.fork(json.dumps(request).encode(), log.fileno(), rank[2:] if rank else ())
 
 
 def _failure(code: int, log: Path) -> str:

@@ -25,6 +25,7 @@ from .._results import conditions, terminal
 from .._results.answer_figures import Figure
 from .._results.result import Result
 from .._runs import sweeps
+from .._runs.fork_server import SERVERS
 from .._runs.scenario import Scenario, ScenarioLike
 from .._store.folders import OtherResults
 from .._subjects import failures
@@ -136,7 +137,7 @@ class Study:
         @throws FileExistsError if the folder has other results, ValueError if the scenario has no such figure,
                 SweepError if a run of the baseline fails, SweepInterrupted
         """
-        with sweeps.locked(out):
+        with sweeps.locked(out), SERVERS.kept():
             if (out / "scenario.yaml").exists() or (out / "manifest.json").exists():
                 raise FileExistsError(f"{out}: expected a folder for a study, found the results of a scenario")
             made = variants.make(self._baseline, self._ranges, out / "profiles")

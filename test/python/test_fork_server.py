@@ -1,0 +1,72 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Runs are forked from one process, and remain as separate as new processes."""
+
+import os
+import signal
+import sys
+from pathlib import Path
+
+import pytest
+from iotledger._runs import fork_server
+from iotledger._runs.fork_server import SERVERS
+
+PROGRAM = """
+import os, signal, sys, time
+from iotledger._runs import fork_server
+seen = []
+request, files = fork_server.serve(lambda request: seen.append("prepared"))
+seen.append("ran")
+exec(request)
+"""
+ENVIRONMENT = {**os.environ, "PYTHONPATH": str(Path(fork_server.__file__).parents[2])}
+
+
+@pytest.fixture
+def start(tmp_path):
+    """Has some code run in a child that prints into a file of a name."""
+    def start(code, name="log", inherited=(), **variables):
+        with open(tmp_path / name, "wb") as log:
+            server = SERVERS.get([sys.executable, "-c", PROGRAM], {**ENVIRONMENT, **variables}, tmp_path, log.fileno())
+            return server.fork(code.encode(), log.fileno(), inherited)
+
+    with SERVERS.kept():
+        yield start
+
+
+def test_children_share_what_was_prepared_once_and_nothing_else(start, tmp_path):
+    children = [start("print(os.getppid(), seen, len(os.listdir('/proc/self/fd')))", name) for name in "abc"]
+    assert [child.wait() for child in children] == [0, 0, 0]
+    printed, = {(tmp_path / name).read_text() for name in "abc"}
+    assert printed.endswith(" ['prepared', 'ran'] 4\n")  # the standard streams, and the folder being listed
+
+
+def test_each_child_has_its_own_return_code_whichever_ends_first(start):
+    reading, writing = os.pipe()
+    slow = start("sys.exit(os.read(files[0], 1)[0])", inherited=[reading])
+    assert start("os.kill(os.getpid(), signal.SIGKILL)").wait() == -signal.SIGKILL
+    assert start(f"{' ' * 1_000_000}\nsys.exit(3)").wait() == 3
+    os.write(writing, bytes([7]))
+    assert slow.wait() == 7
+    os.close(reading)
+    os.close(writing)
+
+
+def test_a_server_that_dies_takes_its_children_along_and_is_replaced(start):
+    reading, writing = os.pipe()
+    child = start("os.kill(os.getppid(), signal.SIGKILL); time.sleep(600)", inherited=[writing])
+    os.close(writing)
+    assert child.wait() == -signal.SIGKILL
+    assert os.read(reading, 1) == b""  # nobody has the other end any more
+    os.close(reading)
+    assert start("pass").wait() == 0
+
+
+def test_another_environment_gets_another_server(start):
+    assert [start("sys.exit(int(os.environ['CODE']))", CODE=code).wait() for code in "454"] == [4, 5, 4]
+
+
+def test_a_server_that_cannot_start_says_why(start, tmp_path):
+    assert start("pass", PYTHONHASHSEED="none").wait() == 1
+    assert "PYTHONHASHSEED" in (tmp_path / "log").read_text()
