@@ -13,18 +13,11 @@ import pandas as pd
 import pytest
 from fake_results import published, write_sweep
 from iotledger._base.quantities import Quantity
-from iotledger._figures import plots, report_figures
+from iotledger._figures import png, report_figures
 from iotledger._subjects import devices, load
-from matplotlib.text import Text
+from PIL import ImageDraw
 
 LABELS = ["pay_$5_or_$10", "_a\\$b$^$"]
-
-
-def texts_in(picture):
-    """What matplotlib draws. It takes a text with an even number of bare $ for a formula."""
-    found = [text.get_text() for text in picture.findobj(Text)]
-    assert not [text for text in found if re.search(r"(?<!\\)\$", text)]
-    return {text.replace("\\$", "$") for text in found}
 
 
 @pytest.fixture(autouse=True)
@@ -43,14 +36,16 @@ def transactions(label):
 
 @pytest.mark.parametrize("axes", [{}, {"a.topic": ["$x$", "$_$"], "b.$k$": ["$^$", "_$^$"]}])
 def test_pictures_have_labels_and_swept_values_as_written(tmp_path, monkeypatch, axes):
-    drawn, save = {}, plots._save
-    monkeypatch.setattr(plots, "_save", lambda picture, path: (save(picture, path), drawn.update({path.name: picture})))
+    drawn, write = [], png.write
+    monkeypatch.setattr(png, "write", lambda picture, path: (drawn.append(set()), write(picture, path)))
+    monkeypatch.setattr(ImageDraw.ImageDraw, "text", lambda _, at, text, *__: drawn[-1].add(text))
     write_sweep(tmp_path, axes, 1, lambda *_: {
         "transactions": [row for label in LABELS for row in transactions(label)], "blocks": [],
         "caliper": map(caliper, LABELS)})
 
-    assert {*LABELS, *axes.get("a.topic", ())} <= texts_in(drawn["latency.png"])
-    assert all(any(label in text for text in texts_in(drawn["parts.png"])) for label in LABELS)
+    latency, parts = drawn
+    assert {*LABELS, *axes.get("a.topic", ())} <= latency
+    assert all(any(label in text for text in parts) for label in LABELS)
 
 
 def test_the_report_has_no_markup_of_users(tmp_path):

@@ -75,6 +75,7 @@ outputs:
         - jinja2
         - libjemalloc
         - matplotlib-base
+        - pillow
         - numpy
         - pandas
         - python

@@ -12,14 +12,21 @@ import pandas as pd
 from matplotlib import pyplot
 from matplotlib.ticker import NullLocator
 
-from .._figures import plots
+from .._figures.png import DPI
 from .comparison import Comparison
+
+STYLE = {
+    "font.size": 9, "axes.grid": True, "grid.color": "#e3e3e3", "grid.linewidth": 0.6,
+    "axes.spines.top": False, "axes.spines.right": False, "axes.edgecolor": "#888888",
+    "axes.axisbelow": True, "axes.titlesize": 10, "axes.titleweight": "bold",
+    "legend.frameon": False, "xtick.color": "#444444", "ytick.color": "#444444", "text.usetex": False,
+}
 
 
 def draw(rows: Sequence[Comparison], quartiles_by_item: Mapping[str, pd.DataFrame], path: Path) -> None:
     """A panel per quantity: the published values, the simulated medians and quartiles."""
     items = list(dict.fromkeys(row.item for row in rows))
-    with pyplot.rc_context(plots.STYLE):
+    with pyplot.rc_context(STYLE):
         picture, panels = pyplot.subplots(2, (len(items) + 1) // 2, figsize=(10, 6))
         for panel, item in zip(panels.flat, items):
             quartiles = quartiles_by_item[item]
@@ -40,5 +47,5 @@ def draw(rows: Sequence[Comparison], quartiles_by_item: Mapping[str, pd.DataFram
         handles, labels = panels.flat[0].get_legend_handles_labels()
         picture.tight_layout(rect=(0, 0.05, 1, 1))
         picture.legend(handles, labels, loc="lower center", ncol=2)
-        picture.savefig(path, dpi=plots.DPI, metadata={"Software": None})
+        picture.savefig(path, dpi=DPI, metadata={"Software": None})
         pyplot.close(picture)
