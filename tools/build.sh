@@ -13,7 +13,7 @@ packages=(
     libssl-dev libprotobuf-dev protobuf-compiler libnghttp2-dev libpcre2-dev pkg-config
     libyaml-cpp-dev nlohmann-json3-dev libboost-dev libjemalloc2
     pybind11-dev python3-dev libgtest-dev
-    python3 python3-numpy python3-pandas python3-matplotlib
+    python3 python3-numpy python3-pandas python3-matplotlib python3-pil
     python3-jinja2 python3-yaml python3-rich python3-cloudpickle python3-pytest
 )
 
@@ -92,6 +92,14 @@ is_configured() { # is_configured SOURCE BUILD
         grep -qxF "CMAKE_CACHEFILE_DIR:INTERNAL=$2" "$2/CMakeCache.txt"
 }
 
+# With PYTHONDONTWRITEBYTECODE, each command would compile the Python package again.
+compile_python() {
+    local stamp=$build/python-compiled
+    [[ ! -e $stamp || -n $(find "$root/analysis" -name '*.py' -cnewer "$stamp" -print -quit) ]] || return 0
+    touch "$stamp"
+    "$python" -P -m compileall -q "$root/analysis" >/dev/null || true
+}
+
 # Brings the named targets up to date; silent when they are.
 build_targets() { # build_targets TARGET...
     set_up "${packages[@]}"
@@ -113,5 +121,6 @@ build_targets() { # build_targets TARGET...
             echo "iot-ledger: building" >&2
             ninja -C "$build" -j "$(nproc)" "$@" >&2 9>&- || die 1 "the build failed"
         fi
+        compile_python
     } 9>"$build/.lock"
 }

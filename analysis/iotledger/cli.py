@@ -9,6 +9,7 @@ Exit codes: 0 done; 2 bad usage or bad input, with one line on standard error; 1
 from __future__ import annotations
 
 import argparse
+import atexit
 import gc
 import io
 import os
@@ -29,6 +30,7 @@ CANNOT_WRITE = ": cannot write: "  # what a run in this process says of a table,
 def main(arguments: Sequence[str] | None = None, run_point: str = RUN_POINT) -> int:
     """Runs a command. @param run_point `module:function` that makes one run in a worker process"""
     gc.set_threshold(10_000)  # at Python's 700, it searches what libraries load for garbage again and again
+    atexit.register(gc.freeze)  # and several more times at its exit
     _prepare_streams()
     arguments = sys.argv[1:] if arguments is None else arguments
     if any(text.startswith("--executor") for text in arguments):
