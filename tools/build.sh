@@ -26,7 +26,7 @@ mpi_packages=(python3-mpi4py openmpi-bin)
 # scripts needs optuna. mypy checks the package's types, and jedi completes its names as editors do.
 test_packages=(doxygen mosquitto tshark python3-docutils python3-pytest-xdist python3-venv python3-wheel git
     python3-nbclient python3-ipykernel python3-optuna mypy python3-jedi chromium chromium-driver python3-selenium
-    python3-jsonschema python3-scipy "${dask_packages[@]}" "${mpi_packages[@]}")
+    python3-jsonschema python3-scipy python3-simpy3 "${dask_packages[@]}" "${mpi_packages[@]}")
 
 cmake_options=() # of the build in hand
 

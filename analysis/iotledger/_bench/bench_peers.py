@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`bench peers`: the same verification round in SimGrid, in bare ns-3 and here, and the goals for speed."""
+"""`bench peers`: the same verification round in SimGrid, in bare ns-3 and here, whole commands, and the goals."""
 
 from __future__ import annotations
 
@@ -14,8 +14,9 @@ from pathlib import Path
 from typing import Any, Callable, Mapping, NamedTuple, Sequence
 
 from .._store import manifest
-from . import bench_scale
+from . import bench_commands, bench_scale
 from .bench import BARE, OURS, ask_round
+from .bench_commands import HEAD, compare, to_cells
 from .bench_goals import PROGRAMS, BenchError, Goal, in_turn, publish
 
 Said = dict[str, Any]
@@ -57,7 +58,6 @@ LEDGER = "a ledger's transaction"
 TWO_CORES = "one run with --cores 2, compared with --cores 1"
 MILLION = "a million devices verify"
 
-HEAD = ("", "iot-ledger", "reference", "ratio")
 METHOD = """Method
 - A round has 1 + 3N messages: the broker forwards a request to N devices, and each replies through the broker.
   Rows are at message level unless they say otherwise. Only the rounds' CPU time counts, and no tables are written.
@@ -69,20 +69,22 @@ METHOD = """Method
 - A million devices: scenarios/million-devices.yaml, measured once."""
 
 
-def run(out: Path, repetitions: int, programs: Path | None = None) -> None:
-    """Measures, prints the table and writes peers.json and peers.md."""
+def run(out: Path, repetitions: int, programs: Path | None = None, baseline: Path | None = None) -> None:
+    """Measures, prints the table and writes peers.json and peers.md. @param baseline another release's folder"""
     out.mkdir(parents=True, exist_ok=True)
-    raw = measure(programs or PROGRAMS, repetitions)
+    raw = measure(programs or PROGRAMS, repetitions, baseline)
     figures = summarize(raw)
     publish(out / "peers", raw, [figures], HEAD, cells(figures), goals(figures),
-            f"{METHOD.format(repetitions=repetitions)}\n\nVersions: {versions(raw[0])}")
+            f"{METHOD.format(repetitions=repetitions)}\n{bench_commands.METHOD}\n\nVersions: {versions(raw[0])}")
 
 
-def measure(programs: Path, repetitions: int) -> list[Said]:
+def measure(programs: Path, repetitions: int, baseline: Path | None = None) -> list[Said]:
     """Measures everything so many times in turn, and a million devices once. @return what each turn gave"""
+    bench_commands.warm_up(baseline)
     turns = [*(Turn(pair.name, partial(_measure_pair, programs, pair), pair.seconds) for pair in PAIRS),
              Turn(LEDGER, partial(bench_scale.measure_case, programs, bench_scale.MESSAGE_LEDGER), 2),
-             Turn(TWO_CORES, _measure_cores, 25)]
+             Turn(TWO_CORES, _measure_cores, 15),
+             *(Turn("", command, 8) for command in bench_commands.turns(baseline))]  # they name their cases
     million = Turn(MILLION, partial(bench_scale.measure_case, programs, bench_scale.A_MILLION), 120)
     return in_turn([*turns * repetitions, million], lambda turn: {"case": turn.case, **turn.measure()},
                    lambda turn: turn.seconds)
@@ -116,10 +118,6 @@ def summarize(raw: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
     def each(case: str, name: str) -> list[float]:
         return [said[name] for said in raw if said["case"] == case]
 
-    def compare(first: Sequence[float], second: Sequence[float]) -> dict[str, float]:
-        return {"here": statistics.median(first), "beside": statistics.median(second),
-                "ratio": statistics.median(a / b for a, b in zip(first, second))}
-
     few, _, many, _ = (each(pair.name, "ours_us") for pair in PAIRS)
     return {
         "pairs_us": [compare(each(pair.name, "ours_us"), each(pair.name, "peer_us")) for pair in PAIRS],
@@ -129,6 +127,7 @@ def summarize(raw: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
         "uncut_s": compare(each(TWO_CORES, "two_s"), each(TWO_CORES, "uncut_s")),
         "million_s": each(MILLION, "cpu_s")[0],
         "million_gb": each(MILLION, "rss_bytes")[0] / GB,
+        "commands": bench_commands.summarize(raw),
     }
 
 
@@ -145,24 +144,23 @@ def goals(figures: Mapping[str, Any]) -> list[Goal]:
              least=True),
         Goal("CPU of a million devices [s], at most", figures["million_s"], 100.0),
         Goal("their memory [GB], at most", figures["million_gb"], 6.0),
+        *bench_commands.goals(figures["commands"]),
     ]
 
 
 def cells(figures: Mapping[str, Any]) -> list[list[str]]:
     """The rows of the table."""
-    def beside(name: str, both: Mapping[str, float], unit: str) -> list[str]:
-        return [name, f"{both['here']:.2f} {unit}", f"{both['beside']:.2f} {unit}", f"{both['ratio']:.3f}"]
-
     def faster(name: str, both: Mapping[str, float]) -> list[str]:
-        return [*beside(name, both, "s")[:-1], f"{1 / both['ratio']:.2f} times as fast"]
+        return [*to_cells(name, both, "s")[:-1], f"{1 / both['ratio']:.2f} times as fast"]
 
     return [
-        *(beside(pair.name, both, "µs") for pair, both in zip(PAIRS, figures["pairs_us"])),
-        beside("a message, 10,000 devices, compared with 100", figures["growth_us"], "µs"),
+        *(to_cells(pair.name, both, "µs") for pair, both in zip(PAIRS, figures["pairs_us"])),
+        to_cells("a message, 10,000 devices, compared with 100", figures["growth_us"], "µs"),
         [LEDGER, f"{figures['transaction_ms']:.2f} ms", "", ""],
         faster(TWO_CORES, figures["cores_s"]),
         faster("the same, compared with a run without --cores", figures["uncut_s"]),
         [MILLION, f"{figures['million_s']:.0f} s, {figures['million_gb']:.1f} GB", "", ""],
+        *bench_commands.cells(figures["commands"]),
     ]
 
 

@@ -9,17 +9,15 @@ of a round, without setting up. The costs are medians; a million devices and a s
 
 from __future__ import annotations
 
-import resource
 import statistics
-import subprocess
 import tempfile
-import time
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Mapping, Sequence
 
 from .._base.places import DATA, DRIVER
-from .bench_goals import PROGRAMS, BenchError, Goal, ask_scenario, in_turn, publish
+from .bench_goals import PROGRAMS, Goal, ask_scenario, in_turn, publish
+from .stopwatch import time_command
 
 MILLION = "scenarios/million-devices.yaml"
 LEDGER = "bench/ledger-paper.yaml"
@@ -98,23 +96,18 @@ def measure_case(programs: Path, case: Case) -> dict[str, Any]:
     return {**long, **{name: (long[name] - short[name]) / case.rounds for name in ("cpu_s", "events")}}
 
 
-def run_as_user(scenario: str, out: Path, *arguments: str) -> None:
-    """Runs a scenario by the driver, with its report. @throws BenchError"""
-    ended = subprocess.run([DRIVER, "run", DATA / scenario, "--out", out, *arguments], capture_output=True, text=True)
-    if ended.returncode:
-        raise BenchError(f"the run of {scenario} failed: {(ended.stderr.strip().splitlines() or [''])[-1]}")
+def run_as_user(scenario: str, out: Path, *arguments: str) -> dict[str, float]:
+    """Runs a scenario by the driver, with its report. @return as `time_command` @throws BenchError"""
+    return time_command([DRIVER, "run", DATA / scenario, "--out", out, *arguments])
 
 
 def measure_sweep() -> dict[str, Any]:
     """Runs a sweep as a user does. @return what it took"""
     scenario, changes = SWEEP
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as folder:
-        before, began = resource.getrusage(resource.RUSAGE_CHILDREN), time.monotonic()
-        run_as_user(scenario, Path(folder, "sweep"), "--jobs", str(JOBS),
-                    *(part for key, value in changes.items() for part in ("--set", f"{key}={value}")))
-        wall, after = time.monotonic() - began, resource.getrusage(resource.RUSAGE_CHILDREN)
-    return {"case": "a sweep", "wall_s": wall,
-            "cpu_s": after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime}
+        costs = run_as_user(scenario, Path(folder, "sweep"), "--jobs", str(JOBS),
+                            *(part for key, value in changes.items() for part in ("--set", f"{key}={value}")))
+    return {"case": "a sweep", **costs}
 
 
 def summarize(case: Case, raw: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
