@@ -95,7 +95,9 @@ is_configured() { # is_configured SOURCE BUILD
 # With PYTHONDONTWRITEBYTECODE, each command would compile the Python package again.
 compile_python() {
     local stamp=$build/python-compiled
-    [[ ! -e $stamp || -n $(find "$root/analysis" -name '*.py' -cnewer "$stamp" -print -quit) ]] || return 0
+    if [[ -e $stamp && -d $root/analysis/iotledger/__pycache__ ]]; then
+        [[ -n $(find "$root/analysis" -name '*.py' -cnewer "$stamp" -print -quit) ]] || return 0
+    fi
     touch "$stamp"
     "$python" -P -m compileall -q "$root/analysis" >/dev/null || true
 }

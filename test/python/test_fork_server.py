@@ -5,6 +5,7 @@
 
 import os
 import signal
+import subprocess
 import sys
 from pathlib import Path
 
@@ -70,3 +71,17 @@ def test_another_environment_gets_another_server(start):
 def test_a_server_that_cannot_start_says_why(start, tmp_path):
     assert start("pass", PYTHONHASHSEED="none").wait() == 1
     assert "PYTHONHASHSEED" in (tmp_path / "log").read_text()
+
+
+def test_a_command_starts_one_interpreter_for_all_runs_and_loads_no_slow_library(tmp_path):
+    program = """
+import sys
+from iotledger.cli import main
+started = []
+sys.addaudithook(lambda event, arguments: event == "subprocess.Popen" and started.append(arguments[0]))
+assert main(["run", "quickstart", "--set", "network.fidelity=message"]) == 0
+print(started.count(sys.executable), sorted({"matplotlib", "rich", "scipy"} & sys.modules.keys()))
+"""
+    printed = subprocess.check_output([sys.executable, "-c", program], env=ENVIRONMENT, cwd=tmp_path, text=True)
+    assert printed.splitlines()[-1] == "1 []"
+    assert len(list(tmp_path.glob("results/quickstart/*/run*/manifest.json"))) == 4
