@@ -29,7 +29,7 @@ CANNOT_WRITE = ": cannot write: "  # what a run in this process says of a table,
 
 def main(arguments: Sequence[str] | None = None, run_point: str = RUN_POINT) -> int:
     """Runs a command. @param run_point `module:function` that makes one run in a worker process"""
-    gc.set_threshold(10_000)  # at Python's 700, it searches what libraries load for garbage again and again
+    gc.set_threshold(200_000)  # at Python's 700, it searches what libraries load for garbage again and again
     atexit.register(gc.freeze)  # and several more times at its exit
     _prepare_streams()
     arguments = sys.argv[1:] if arguments is None else arguments

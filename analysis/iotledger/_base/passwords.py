@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import Iterator
 
 import yaml
@@ -21,7 +22,7 @@ def hide(text: str, key: str = "") -> str:
     """YAML with HIDDEN in place of each password, and otherwise as it is. @param key whose value it is, if any"""
     if is_password(key):
         return HIDDEN
-    if KEY not in text:
+    if not re.search(rf"{KEY}\b", text):  # every resolved scenario has passwordCost
         return text
     try:
         root = yaml.BaseLoader(text).get_single_node()

@@ -8,7 +8,7 @@ from __future__ import annotations
 import math
 import re
 from dataclasses import dataclass
-from typing import Iterable, Sequence
+from typing import Any, Iterable, Sequence
 
 import numpy as np
 import pandas as pd
@@ -60,6 +60,8 @@ AXIS_CHARACTERS = 30  # about as many fit below an axis
 CATEGORIES = ("qos", "version", "protocolVersion", "mosquitto", "acks", "seed", "profile")
 MAX_STEPS = 400  # of a drawn distribution
 
+Row = dict[str, Any]  # of a summary, by column
+
 
 @dataclass(frozen=True)
 class Curve:
@@ -72,7 +74,7 @@ class Curve:
     mean: list[float]
     low: list[float]    # of the 95 % confidence interval
     high: list[float]
-    rows: pd.DataFrame  # of the summary, in the order of x
+    rows: list[Row]     # of the summary, in the order of x
 
 
 @dataclass(frozen=True)
@@ -154,24 +156,20 @@ def lows_on(means: Sequence[float], lows: Sequence[float]) -> list[float]:
     return [max(low, min(means) / 2) for low in lows] if wide(means) else list(lows)
 
 
+def rows_of(summary: pd.DataFrame, quantities: Iterable[str]) -> list[Row]:
+    """The rows of some quantities."""
+    places = np.flatnonzero(summary["quantity"].isin(quantities))
+    return [dict(zip(summary.columns, cells))
+            for cells in zip(*(column.to_numpy()[places].tolist() for _, column in summary.items()))]
+
+
 def curves(summary: pd.DataFrame, frame: Frame, quantity: str) -> list[Curve]:
     """The curves of one quantity, ordered by the values that tell them apart."""
-    rows = summary[summary["quantity"] == quantity]
-    if frame.x_key is None:
-        return [_curve("", rows, [0.0] * len(rows), [""] * len(rows))] if len(rows) else []
-    groups: dict[tuple, list[int]] = {}  # values of the other keys to places in rows
-    for place in range(len(rows)):
-        values = tuple(rows[key].iloc[place] for key in frame.curve_keys)
-        groups.setdefault(values, []).append(place)
-    found = []
-    order = {text: float(place) for place, text in enumerate(frame.texts)}
-    for values, places in groups.items():
-        group = rows.iloc[places]
-        texts = list(group[frame.x_key])
-        x = [number_of(text) if frame.numeric else order[text] for text in texts]
-        key = [_order(value) for value in values]
-        found.append((key, _curve(label_of(frame, values), group, x, texts)))
-    return [curve for _, curve in sorted(found, key=lambda entry: entry[0])]
+    groups: dict[tuple, list[Row]] = {}  # by the values of the other keys
+    for row in rows_of(summary, [quantity]):
+        groups.setdefault(tuple(row[key] for key in frame.curve_keys), []).append(row)
+    return [_curve(frame, values, groups[values])
+            for values in sorted(groups, key=lambda values: [*map(_order, values)])]
 
 
 def label_of(frame: Frame, values: Sequence[str]) -> str:
@@ -193,17 +191,20 @@ def colours_of(labels: Iterable[str]) -> dict[str, str]:
     return {label: CURVE_COLOURS[number % len(CURVE_COLOURS)] for number, label in enumerate(labels)}
 
 
-def _curve(label: str, group: pd.DataFrame, x: list[float], texts: list[str]) -> Curve:
-    places = sorted(range(len(x)), key=lambda place: x[place])
-    group = group.iloc[places]
-    mean = group["mean"].tolist()
-    half = group["ci95"].fillna(0.0).tolist()
+def _curve(frame: Frame, values: Sequence[str], rows: list[Row]) -> Curve:
+    """@param values of the keys that tell curves apart"""
+    if frame.x_key is None:
+        label, x, texts = "", [0.0] * len(rows), [""] * len(rows)
+    else:
+        key, x_of = frame.x_key, dict(zip(frame.texts, places(frame)))
+        rows = sorted(rows, key=lambda row: x_of[row[key]])
+        label, x, texts = label_of(frame, values), [x_of[row[key]] for row in rows], [row[key] for row in rows]
+    mean = [row["mean"] for row in rows]
+    half = [0.0 if math.isnan(row["ci95"]) else row["ci95"] for row in rows]
     # A mean's interval may reach below what a latency can be: stop at the least one seen.
-    low = [max(m - h, least) if m - h < least else m - h
-           for m, h, least in zip(mean, half, group["min"])]
-    return Curve(label, [int(point) for point in group["point"]], [x[place] for place in places],
-                 [texts[place] for place in places], mean, low,
-                 [m + h for m, h in zip(mean, half)], group)
+    low = [max(m - h, row["min"]) for m, h, row in zip(mean, half, rows)]
+    return Curve(label, [int(row["point"]) for row in rows], x, texts, mean, low,
+                 [m + h for m, h in zip(mean, half)], rows)
 
 
 def _order(value: str) -> tuple:
@@ -237,10 +238,10 @@ class Bar:
 def bars(summary: pd.DataFrame, frame: Frame, operation: str) -> list[Bar]:
     """The parts of an operation's mean latency at every point, curve by curve."""
     names = parts_in(summary, operation)
-    means = {part: summary[summary["quantity"] == f"{operation}.{part}"]
-             .set_index("point")["mean"].to_dict() for part in names}
+    means = {(row["point"], row["quantity"]): row["mean"]
+             for row in rows_of(summary, [f"{operation}.{part}" for part in names])}
     return [Bar(curve.label, value_text(frame, text) if text else operation, whole,
-                {part: means[part].get(point, 0.0) for part in names})
+                {part: means.get((point, f"{operation}.{part}"), 0.0) for part in names})
             for curve in curves(summary, frame, f"{operation}.latency")
             for point, text, whole in zip(curve.points, curve.texts, curve.mean)]
 

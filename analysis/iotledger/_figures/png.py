@@ -9,6 +9,8 @@ Every run writes such files. It uses Pillow, because loading matplotlib and its 
 from __future__ import annotations
 
 import math
+import struct
+import zlib
 from dataclasses import dataclass
 from functools import cache
 from importlib.util import find_spec
@@ -22,10 +24,12 @@ from .._base.text import shortened
 DPI = 150
 # Lengths are in pixels.
 MARGIN, GAP, TICK, LINE_HEIGHT = 18, 8, 7, 26
+DOT = 5  # radius
 KEY_WIDTH, KEY_GAP = 30, 26  # of a legend's symbol, and between two of its entries
 SAMPLES = 3  # per pixel, in each direction, of lines and bands; Pillow has no antialiasing
 MOST_LETTERS = 80  # of a text
 MOST_WIDTH = 1500  # to which a panel grows for its labels
+OPACITY = 46  # of an area, where 255 is opaque
 GRID, FRAME, PALE = "#e3e3e3", "#888888", "#444444"
 
 
@@ -128,7 +132,18 @@ def write(picture: Picture, path: Path) -> None:
         for label in line:
             _draw_key(image, label, picture.legend[label], left, height + LINE_HEIGHT * number + GAP)
             left += _legend_width([label]) + KEY_GAP
-    image.save(path, "PNG", dpi=(DPI, DPI), compress_level=2)
+    path.write_bytes(_encode(image))
+
+
+def _encode(image: Image.Image) -> bytes:
+    """An RGB image as PNG. Pillow tries four filters on each row, which takes longer than all the drawing."""
+    rows = image.tobytes("raw", "RGB", 3 * image.width + 1)  # a zero between the rows says that there is no filter
+    per_meter = round(DPI / 0.0254)
+    chunks = (b"IHDR" + struct.pack(">IIBBBBB", *image.size, 8, 2, 0, 0, 0),  # 8 bits, RGB, no interlacing
+              b"pHYs" + struct.pack(">IIB", per_meter, per_meter, 1),
+              b"IDAT" + zlib.compress(b"\0" + rows[:-1], 3), b"IEND")
+    return b"\x89PNG\r\n\x1a\n" + b"".join(
+        struct.pack(">I", len(chunk) - 4) + chunk + struct.pack(">I", zlib.crc32(chunk)) for chunk in chunks)
 
 
 def _lay_out(picture: Picture) -> tuple[list[tuple[Panel, _Place]], int, int]:
@@ -194,28 +209,33 @@ def _draw_axes(image: Image.Image, panel: Panel, place: _Place) -> None:
 
 def _draw_marks(image: Image.Image, panel: Panel, place: _Place) -> None:
     """Draws what is between the axes, and cuts off what reaches beyond them."""
-    scale = 1 if all(isinstance(mark, Box) for mark in panel.marks) else SAMPLES
-    layer = image.crop((place.left, place.top, place.left + place.width, place.top + place.height))
-    layer = layer.resize((place.width * scale, place.height * scale), Image.Resampling.NEAREST)
-    draw = ImageDraw.Draw(layer, "RGBA")
+    inside = image.crop((place.left, place.top, place.left + place.width, place.top + place.height))
     for mark in sorted(panel.marks, key=lambda mark: isinstance(mark, Line)):
-        points = [(round(panel.x.share(x) * layer.width), round((1 - panel.y.share(y)) * layer.height))
+        points = [(panel.x.share(x) * place.width, (1 - panel.y.share(y)) * place.height)
                   for x, y in zip(mark.x, mark.y) if math.isfinite(x + y)]
-        if isinstance(mark, Line):
-            _draw_line(draw, points, mark, scale)
-        elif isinstance(mark, Area) and len(points) > 2:
-            draw.polygon(points, f"{mark.colour}2e")
-        elif isinstance(mark, Box) and len(points) == 2:
+        if isinstance(mark, Box) and len(points) == 2:
             (left, bottom), (right, top) = points
-            layer.paste(mark.colour, (left, top, right, bottom))
-    image.paste(layer.reduce(scale), (place.left, place.top))
+            inside.paste(mark.colour, (round(left), round(top), round(right), round(bottom)))
+        elif not isinstance(mark, Box) and points:
+            inside.paste(mark.colour, *_mask(mark, points))
+    image.paste(inside, (place.left, place.top))
 
 
-def _draw_line(draw: ImageDraw.ImageDraw, points: list[tuple[int, int]], line: Line, scale: int) -> None:
-    draw.line(points, line.colour, line.width * scale)
-    radius = 5 * scale if line.has_dots else line.width * scale // 2  # without dots, it rounds the corners
-    for x, y in points:
-        draw.ellipse((x - radius, y - radius, x + radius, y + radius), line.colour)
+def _mask(mark: Line | Area, points: Sequence[tuple[float, float]]) -> tuple[tuple[int, int], Image.Image]:
+    """@return the top left corner of a mark, and how much of each pixel from there it covers"""
+    left, top = (math.floor(min(values)) - DOT for values in zip(*points))
+    right, bottom = (math.ceil(max(values)) + DOT for values in zip(*points))
+    mask = Image.new("L", ((right - left) * SAMPLES, (bottom - top) * SAMPLES))
+    draw = ImageDraw.Draw(mask)
+    fine = [(round((x - left) * SAMPLES), round((y - top) * SAMPLES)) for x, y in points]
+    if isinstance(mark, Area):
+        draw.polygon([*fine, fine[0]], OPACITY)
+    else:
+        draw.line(fine, 255, mark.width * SAMPLES)
+        radius = DOT * SAMPLES if mark.has_dots else mark.width * SAMPLES // 2  # without dots, it rounds the corners
+        for x, y in dict.fromkeys(fine):
+            draw.ellipse((x - radius, y - radius, x + radius, y + radius), 255)
+    return (left, top), mask.reduce(SAMPLES)
 
 
 def _legend_lines(labels: Iterable[str], width: int) -> list[list[str]]:

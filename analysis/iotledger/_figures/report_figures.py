@@ -172,10 +172,9 @@ def _band(curve: Curve, lows: list[float], colour: str) -> Figure:
 def _line(curve: Curve, colour: str, unit: str, noun: str) -> Figure:
     hover = [
         f"{literal(value)}{', ' if curve.label else ''}{literal(curve.label)}<br><b>"
-        f"{interval(row.mean_, row.ci95, unit)}</b><br>p95 {human(row.p95, unit)}, max "
-        f"{human(row.max_, unit)}<br>{row.count_} {text.noun(row.count_, noun)}"
-        for value, row in zip(curve.texts, curve.rows.rename(columns={
-            "mean": "mean_", "max": "max_", "count": "count_"}).itertuples())]
+        f"{interval(row['mean'], row['ci95'], unit)}</b><br>p95 {human(row['p95'], unit)}, max "
+        f"{human(row['max'], unit)}<br>{row['count']} {text.noun(row['count'], noun)}"
+        for value, row in zip(curve.texts, curve.rows)]
     return {"type": "scatter", "mode": "lines+markers", "x": curve.x,
             "y": curve.mean, "name": curve.label, "legendgroup": curve.label,
             "line": {"color": colour, "width": 2}, "marker": {"size": 6}, "text": hover,
