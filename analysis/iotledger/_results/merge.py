@@ -1,7 +1,10 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The merged files at the top of a sweep's folder, made from its runs' folders."""
+"""The merged files at the top of a sweep's folder, made from its runs' folders.
+
+A merged table may be a hard link to a run's table. So no table is ever opened for writing: a new file replaces it.
+"""
 
 from __future__ import annotations
 
@@ -28,7 +31,9 @@ TABLES = tuple(f"{name}.csv" for name in described.TABLES)
 # Runs that are kept from an earlier release may lack any other, though their scenario is the same.
 FIRST_TABLES = ("operations.csv", "telemetry.csv", "requests.csv", "streams.csv", "transactions.csv", "blocks.csv",
                 "resources.csv", "events.csv", "caliper.csv", "messages.csv")
-BLOCK = 1 << 20  # bytes that are copied at a time
+BLOCK = 1 << 18  # bytes that are copied at a time
+MOST_STORED_TWICE = 16_000_000  # bytes of the tables of a result with a single run
+POINT = "point"  # the first column of a merged table
 UNFINISHED = "unfinished"  # folder in that of a sweep
 AS_PARQUET = {name: name.replace(".csv", ".parquet") for name in TABLES if name != "caliper.csv"}  # if asked for
 DERIVED = ("summary.csv", "report.html", "latency.png", "parts.png", *AS_PARQUET.values())
@@ -38,22 +43,36 @@ def publish(out: Path, points: Sequence[Point], repetitions: int, scenario_yaml:
             answer: Callable[..., None] | None = None) -> Tables:
     """Writes the merged tables, the summary, the report and the plots, and last the manifest.
 
+    The runs must have been made or checked just before. If there is only one, and it is large, its tables are replaced
+    by hard links to the merged ones.
+
     @param answer called with the tables, their summary and the scenario, before there are a report and plots
     @return the merged tables, as far as they were read
     """
-    runs = [(point, out / point.folder / f"run{run}")
-            for point in points for run in range(1, repetitions + 1)]
-    return _publish(out, runs, repetitions, scenario_yaml, answer=answer)
+    runs = _runs_of(out, points, repetitions)
+    tables = _publish(out, runs, repetitions, scenario_yaml, answer=answer, are_checked=True)
+    if len(runs) == 1 and not points[0].values and not wants_parquet(scenario_yaml):
+        merged = {name: written for name, written in manifest.load(out)["files"].items() if name in TABLES}
+        if sum(written["bytes"] for written in merged.values()) > MOST_STORED_TWICE:
+            manifest.link_files(runs[0][1], out, merged)
+    return tables
+
+
+def _runs_of(out: Path, points: Sequence[Point], repetitions: int) -> list[tuple[Point, Path]]:
+    return [(point, out / point.folder / f"run{run}") for point in points for run in range(1, repetitions + 1)]
 
 
 def _publish(out: Path, runs: Sequence[tuple[Point, Path]], repetitions: int, scenario_yaml: str, state: str = "",
-             answer: Callable[..., None] | None = None) -> Tables:
-    """Does so for some runs. @param state of the sweep, for the report, if it has not ended"""
+             answer: Callable[..., None] | None = None, are_checked: bool = False) -> Tables:
+    """Does so for some runs, which it does not change.
+
+    @param state of the sweep, for the report, if it has not ended @param are_checked as `_checked` has it
+    """
     from . import report
 
     to_parquet = wants_parquet(scenario_yaml)
     points = list({point.number: point for point, _ in runs}.values())
-    manifests = [_checked(folder) for _, folder in runs]
+    manifests = [_checked(folder, are_checked) for _, folder in runs]
     merge_tables(out, runs)
     tables = report.build(out, points, repetitions, scenario_yaml, state, answer)
     if to_parquet:  # now that the report has read them
@@ -78,10 +97,13 @@ def wants_parquet(scenario_yaml: str) -> bool:
     return bool(parquet.find_engine())
 
 
-def _checked(folder: Path) -> dict[str, Any]:
-    """The manifest of a run whose tables are as they were written. @throws ResultError"""
+def _checked(folder: Path, was_checked: bool) -> dict[str, Any]:
+    """The manifest of a run whose tables are as they were written. @throws ResultError
+
+    @param was_checked whether its checksums were just computed, so that only a changed run has to be read again
+    """
     facts = manifest.load(folder)
-    manifest.check(folder, facts)
+    manifest.check(folder, facts, contents=not (was_checked and manifest.is_untouched(folder, facts)))
     return facts
 
 
@@ -99,7 +121,7 @@ def rebuild(out: Path, answer: Callable[..., None] | None = None) -> Tables:
         points = points_of(facts, text)
     except (KeyError, TypeError):
         raise ResultError(f"{out / manifest.NAME}: expected the manifest of a sweep") from None
-    return publish(out, points, repetitions, text, answer)
+    return _publish(out, _runs_of(out, points, repetitions), repetitions, text, answer=answer)
 
 
 def _publish_unfinished(out: Path, answer: Callable[..., None] | None) -> Tables:
@@ -149,29 +171,45 @@ def merge_tables(out: Path, runs: Sequence[tuple[Point, Path]]) -> None:
                           "balance, as happens with runs kept from an earlier release; the balance and the deliveries "
                           "cover only the other runs", stacklevel=2)
         temporary = out / f"{name}.part"
-        with open(temporary, "wb") as target:
-            _join(target, parts, swept)
+        temporary.unlink(missing_ok=True)  # a killed process may have left a link
+        if not (_is_merged(parts) and manifest.link(parts[0][1], temporary)):
+            with open(temporary, "wb") as target:
+                _join(target, parts, swept)
         os.replace(temporary, out / name)
+        temporary.unlink(missing_ok=True)  # it stays if both are links to one file
+
+
+def _is_merged(parts: Sequence[tuple[Point, Path]]) -> bool:
+    """Whether these are just one table, which `publish` has replaced by what merging would give."""
+    point, path = parts[0]
+    return len(parts) == 1 and point.number == 1 and not point.values and _header(path)[:1] == [POINT]
 
 
 def _join(target: BinaryIO, parts: Sequence[tuple[Point, Path]],
           swept: Mapping[int, Mapping[str, str]]) -> None:
     """Copies rows as text: a large sweep has millions. @param swept cells of each point, by column"""
     headers = [_header(path) for _, path in parts]
-    columns = list(dict.fromkeys(name for header in sorted(headers, key=len, reverse=True) for name in header))
-    target.write(_cells(["point", *swept[parts[0][0].number], *columns]) + b"\n")
-    for (point, path), header in zip(parts, headers):
-        with open(path, "rb") if header == columns else _with_columns(path, columns) as source:
+    owns = [header[header[:1] == [POINT]:] for header in headers]
+    columns = list(dict.fromkeys(name for own in sorted(owns, key=len, reverse=True) for name in own))
+    target.write(_cells([POINT, *swept[parts[0][0].number], *columns]) + b"\n")
+    for (point, path), header, own in zip(parts, headers, owns):
+        layout = [POINT] * (header != own) + columns
+        with open(path, "rb") if header == layout else _with_columns(path, layout) as source:
             source.readline()
-            prefix = _cells([str(point.number), *swept[point.number].values()]) + b","
-            open_quote = False  # a quoted cell may hold line ends (RFC 4180)
-            while block := source.read(BLOCK) + source.readline():
-                if not open_quote and b'"' not in block:
-                    target.write(prefix + block[:-1].replace(b"\n", b"\n" + prefix) + block[-1:])
-                    continue
-                for line in block.splitlines(keepends=True):
-                    target.write(line if open_quote else prefix + line)
-                    open_quote ^= bool(line.count(b'"') % 2)
+            _copy_rows(source, target, b"1," * (header != own),
+                       _cells([str(point.number), *swept[point.number].values()]) + b",")
+
+
+def _copy_rows(source: BinaryIO, target: BinaryIO, old: bytes, new: bytes) -> None:
+    """@param old, new the cells in front of each row, before and after"""
+    open_quote = False  # a quoted cell may hold line ends (RFC 4180)
+    while block := source.read(BLOCK) + source.readline():
+        if not open_quote and b'"' not in block:
+            target.writelines((new, block[len(old):-1].replace(b"\n" + old, b"\n" + new), block[-1:]))
+            continue
+        for line in block.splitlines(keepends=True):
+            target.write(line if open_quote else new + line[len(old):])
+            open_quote ^= bool(line.count(b'"') % 2)
 
 
 def _header(path: Path) -> list[str]:

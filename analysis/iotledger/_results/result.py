@@ -213,6 +213,8 @@ class Result:
         for column, is_text in recorded.items():
             if not is_text and rows[column].dtype.kind == "O":  # it has nan, or more digits than an integer holds
                 rows[column] = rows[column].astype(float)
+        if "points" not in self.manifest and rows.columns[0] == "point":  # the run shares the file with its sweep
+            del rows["point"]
         return rows
 
     def __getstate__(self) -> dict[str, Any]:

@@ -34,6 +34,7 @@ FORMAT = 1  # of a manifest; a higher one says that it is not to be read as here
 FIRST_FILES = ("scenario.yaml", "operations.csv", "transactions.csv", "blocks.csv", "resources.csv", "events.csv",
                "caliper.csv", "messages.csv", "summary.csv", "report.html", "latency.png", "parts.png",
                "netanim.xml", "pcap/*.pcap", "blocks/*/block_*.pb")
+SUCCESSOR = "successor"  # in the entry of a file that is being replaced: the entry of the file that takes its place
 LEDGER_LIBRARY = "libns3-iot-ledger-fabric.so"
 WIFI_LIBRARY = "libns3-iot-ledger-wifi.so"
 
@@ -233,15 +234,53 @@ def write(folder: str | Path, facts: Mapping[str, Any], names: Iterable[str]) ->
     files = {name: _secure(folder / name) for name in names}
     for place in {place for name in files for place in PurePath(name).parents}:
         _sync(folder / place)
+    _store(folder, {**facts, "format": FORMAT, "files": files})
+
+
+def _store(folder: Path, facts: Mapping[str, Any]) -> None:
     target = folder / NAME
     temporary = target.with_suffix(".json.part")
     with open(temporary, "w", encoding="utf-8", errors="backslashreplace") as file:  # as JSON escapes
-        json.dump({**facts, "format": FORMAT, "files": files}, file, indent=2, sort_keys=True,
-                  ensure_ascii=False)
+        json.dump(facts, file, indent=2, sort_keys=True, ensure_ascii=False)
         file.write("\n")
         file.flush()
         os.fsync(file.fileno())
     os.replace(temporary, target)
+
+
+def link_files(folder: Path, source: Path, files: Mapping[str, Mapping[str, Any]]) -> None:
+    """Replaces files of a result by hard links to those of the same names in another folder, if that is possible.
+
+    The result is valid at every moment: while the files are exchanged, its manifest describes both versions.
+
+    @param files what the other folder's manifest says of them
+    """
+    facts = load(folder)
+    files = {name: new for name, new in files.items() if facts["files"][name] != new}
+    parts = {name: folder / f"{name}.part" for name in files}
+    try:
+        if not files or not all(link(source / name, part) for name, part in parts.items()):
+            return
+        both = {name: {**facts["files"][name], SUCCESSOR: new} for name, new in files.items()}
+        _store(folder, {**facts, "files": facts["files"] | both})
+        _sync(folder)
+        for name, part in parts.items():
+            os.replace(part, folder / name)
+        _sync(folder)
+        _store(folder, {**facts, "files": facts["files"] | files})
+    finally:
+        for part in filter(Path.exists, parts.values()):
+            part.unlink()
+
+
+def link(source: Path, target: Path) -> bool:
+    """Makes a hard link, in place of any file of that name. @return whether the file system allows it"""
+    try:
+        target.unlink(missing_ok=True)
+        os.link(source, target)
+    except OSError:
+        return False
+    return True
 
 
 def _secure(path: Path) -> dict[str, Any]:
@@ -304,10 +343,21 @@ def check(folder: str | Path, facts: Mapping[str, Any], traces: Traces = Traces(
             check_file(Path(folder) / name, written, contents)
 
 
+def is_untouched(folder: Path, facts: Mapping[str, Any]) -> bool:
+    """Whether the file system says that no file of a result has changed since its manifest was written."""
+    try:
+        written = (folder / NAME).stat().st_mtime_ns
+        return all((folder / name).stat().st_mtime_ns <= written for name in facts["files"])
+    except OSError:
+        return False
+
+
 def check_file(path: Path, written: Mapping[str, Any], contents: bool = True) -> None:
     """Does the same for one file. @param written what the manifest says of it"""
     try:
         size = path.stat().st_size
+        if SUCCESSOR in written and size == written[SUCCESSOR]["bytes"]:
+            written = written[SUCCESSOR]
         if size != written["bytes"]:
             found = f"{size:,}"
         elif contents and "sha256" in written and file_digest(path) != written["sha256"]:
