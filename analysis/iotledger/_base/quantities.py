@@ -14,12 +14,15 @@ from typing import NamedTuple, Sequence
 import numpy as np
 import pandas as pd
 
+from .frames import places
+
 COLUMNS = ("count", "mean", "stddev", "min", "p50", "p95", "p99", "max", "ci95")
 
 # Student's t distribution, 0.975 quantile for 1 … 12 degrees of freedom.
 T_975 = (12.7062047, 4.3026527, 3.1824463, 2.7764451, 2.5705818, 2.4469118, 2.3646243, 2.3060041,
          2.2621572, 2.2281389, 2.2009852, 2.1788128)
 Z_975 = 1.959963984540054  # the same of the normal distribution
+BLOCK_BITS = 15  # `sum_of` adds 2**15 values at a time, which fit in the cache
 
 
 class Quantity(NamedTuple):
@@ -31,6 +34,12 @@ class Quantity(NamedTuple):
     values: pd.Series
     rows: pd.DataFrame  # that the values are of, with the `run` of each
 
+    def known(self) -> tuple[np.ndarray, np.ndarray]:
+        """The values that count, and the run of each."""
+        values, runs = self.values.to_numpy(dtype=float), self.rows["run"].to_numpy()
+        is_missing = np.isnan(values)
+        return (values[~is_missing], runs[~is_missing]) if is_missing.any() else (values, runs)
+
 
 def student_t(freedom: int) -> float:
     """0.975 quantile of Student's t. Source beyond the table: Abramowitz and Stegun, 26.7.5."""
@@ -39,6 +48,24 @@ def student_t(freedom: int) -> float:
     z, n = Z_975, float(freedom)
     return (z + (z**3 + z) / (4 * n) + (5 * z**5 + 16 * z**3 + 3 * z) / (96 * n**2)
             + (3 * z**7 + 19 * z**5 + 17 * z**3 - 15 * z) / (384 * n**3))
+
+
+def sum_of(values: np.ndarray) -> float:
+    """`math.fsum` of an array, several times faster.
+
+    Adding and subtracting a large power of two leaves the leading bits of each value, whose sum is exact. The same is
+    then done with the remainders. Source: the error-free vector transformation of Rump, Ogita and Oishi.
+    """
+    exact: list[float] = []
+    for begin in range(0, len(values), 2**BLOCK_BITS):
+        rest = values[begin:begin + 2**BLOCK_BITS]
+        while len(rest) > 1000 and 0 < (most := np.abs(rest).max()) < 1e300:
+            shift = math.ldexp(1.0, math.frexp(most)[1] + BLOCK_BITS + 1)
+            leading = rest + shift - shift
+            exact.append(leading.sum())
+            rest = rest - leading
+        exact += rest[rest != 0].tolist()
+    return math.fsum(exact)
 
 
 def mean_of(values: Sequence[float]) -> float:
@@ -90,19 +117,27 @@ def percentile(ordered: Sequence[float] | np.ndarray, share: float) -> float:
 
 def percentiles(values: Sequence[float] | np.ndarray) -> dict[str, float]:
     """Those of the COLUMNS."""
-    ordered = np.sort(values)
-    return {f"p{share}": percentile(ordered, share / 100) for share in (50, 95, 99)}
+    shares = {f"p{share}": share / 100 for share in (50, 95, 99)}
+    last = len(values) - 1
+    ordered = np.partition(values, [min(math.floor(share * last) + step, last)  # at the places that are read
+                                    for share in shares.values() for step in (0, 1)])
+    return {name: percentile(ordered, share) for name, share in shares.items()}
+
+
+def by_run(values: np.ndarray, runs: np.ndarray) -> dict[int, np.ndarray]:
+    """The values of each repetition. @param runs the repetition of each value"""
+    if not len(runs) or runs.min() == runs.max():
+        return {int(run): values for run in runs[:1]}
+    return {int(run): values[own] for (run,), own in sorted(places(runs).items())}
 
 
 def describe(values: np.ndarray, runs: np.ndarray) -> dict[str, float]:
     """The COLUMNS for some values. @param runs the repetition of each value"""
-    data = values.tolist()
-    numbers = np.unique(runs)
-    mean = mean_of(data)
-    stddev = math.sqrt(math.fsum(np.square(values - mean).tolist()) / (len(data) - 1)) if len(data) > 1 else math.nan
+    count, of_runs = len(values), by_run(values, runs).values()
+    mean = sum_of(values) / count
     return {
-        "count": len(data), "mean": mean, "stddev": stddev,
+        "count": count, "mean": mean,
+        "stddev": math.sqrt(sum_of((values - mean) ** 2) / (count - 1)) if count > 1 else math.nan,
         "min": float(values.min()), **percentiles(values), "max": float(values.max()),
-        "ci95": math.nan if len(numbers) < 2 else pooled_half_width(
-            [(len(own), math.fsum(own.tolist())) for own in (values[runs == number] for number in numbers)]),
+        "ci95": pooled_half_width([(len(own), sum_of(own)) for own in of_runs]) if len(of_runs) > 1 else math.nan,
     }

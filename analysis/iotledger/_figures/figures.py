@@ -289,5 +289,5 @@ def distribution(latencies: pd.Series, steps: int = MAX_STEPS) -> tuple[list[flo
         return [], []
     count = len(latencies)
     places = np.unique([*range(0, count, max(count // steps, 1)), count - 1])
-    values = np.sort(latencies.to_numpy())[places].tolist()
+    values = np.sort(latencies.to_numpy(), kind="stable")[places].tolist()  # the fastest kind if they are in order
     return [values[0], *values], [0.0, *((places + 1) / count).tolist()]

@@ -167,7 +167,7 @@ def _of_failures(outcome: Outcome) -> Cause | None:
     ends: Counter[str] = Counter()
     for flow in outcome.main:
         column = next(word for word in flow.activity.words if word != flow.activity.group)
-        ends.update(flow.rows.loc[~flow.rows["good"], column].value_counts().to_dict())
+        ends.update(flow.rows.loc[~flow.rows["good"], column].astype(str).value_counts().to_dict())
     if not ends:
         return None
     end, count = ends.most_common(1)[0]

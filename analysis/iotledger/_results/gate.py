@@ -12,6 +12,7 @@ from typing import Any, Mapping, NamedTuple, Sequence
 
 import pandas as pd
 
+from .._base.frames import places
 from .._base.points import Point, yaml_value
 from .._subjects.failures import groups_of
 from .._subjects.outcomes import Activity
@@ -53,7 +54,7 @@ class Runs:
         """The runs of each point."""
         found: dict[int, set[int]] = {point.number: set() for point in self.tables.points}
         for rows in (self.tables.resources, self.tables.all_events, *map(self.tables.rows, self.tables.activities)):
-            for point, run in rows[["point", "run"]].drop_duplicates().itertuples(index=False):
+            for point, run in places(rows["point"], rows["run"]):
                 found[point].add(int(run))
         return {point: sorted(runs) or [1] for point, runs in found.items()}
 
@@ -66,7 +67,7 @@ class Runs:
         """The rows that one run has of a table."""
         rows = self.tables.rows(subject)
         if subject.name not in self._places:
-            self._places[subject.name] = rows.groupby(["point", "run"]).indices
+            self._places[subject.name] = places(rows["point"], rows["run"])
         return rows.iloc[self._places[subject.name].get((point, run), [])]
 
     def counts(self, name: str) -> pd.DataFrame:

@@ -13,6 +13,7 @@ from typing import Iterator, Sequence
 import numpy as np
 import pandas as pd
 
+from .._base.frames import extended, groups
 from .._store.measures import IN_FLIGHT, OK, is_pending
 from .._subjects.tables import Tables
 from .._subjects import balance, load
@@ -45,7 +46,7 @@ class Flow:
         """When its work ended [s]. Waiting for what gets no answer is no work."""
         return float((self.rows["begin"] + self.rows["latency_s"].where(self.rows["answered"]).fillna(0.0)).max())
 
-    @property
+    @cached_property
     def span(self) -> tuple[float, float]:
         """From when to when it was steady [s]."""
         first, last = self.rows["begin"].min(), max(self.rows["begin"].max(), self.stalled_until)
@@ -59,7 +60,7 @@ class Flow:
         @param fatal, tail as `Outcome` has them
         """
         begin, end = self.span
-        rows = self.rows[self.rows["answered"] & (self.rows["begin"] >= begin)]
+        rows = self.rows.loc[self.rows["answered"] & (self.rows["begin"] >= begin), ["begin", "latency_s"]]
         if self.activity.are_sequential or len(rows) < FEWEST or end <= begin:
             return 0.0
         quarters = rows["latency_s"].groupby(np.minimum((4 * (rows["begin"] - begin) / (end - begin)) // 1, 3))
@@ -125,10 +126,11 @@ class Outcome:
             rows = self.tables.rows(kind)
             if not len(rows):
                 continue
-            pending = rows[is_pending(rows)]
+            waits = is_pending(rows)
+            pending = pd.DataFrame({name: rows[name][waits] for name in (kind.begin, kind.group) if name})
             ages = np.fmax(self.tables.resources["time_s"].max(), rows[kind.begin].max()) - pending[kind.begin]
             rows = judged(kind, rows)
-            rows = rows.assign(begin=rows[kind.begin], good=kind.is_good(rows), answered=kind.is_answered(rows))
+            rows = extended(rows, begin=rows[kind.begin], good=kind.is_good(rows), answered=kind.is_answered(rows))
             for name, own in kind.flows(rows):
                 own_ages = ages[pending[kind.group] == name] if kind.group else ages
                 yield Flow(kind.flow_name(self.tables, name), kind, own, self.tables.shares.get(kind.name, 1.0),
@@ -143,9 +145,9 @@ class Outcome:
         @param subject of a clause, in lower case; empty: also of the messages of all other groups but attackers
         """
         every = balance.losses(self.tables)
-        groups = {group: loss for group, loss in every.items() if not math.isnan(loss)}
+        known = {group: loss for group, loss in every.items() if not math.isnan(loss)}
         asked = [group for group in every if (group.lower() == subject if subject else group != "attacker")]
-        found = {group: groups[group] for group in asked if group in groups}
+        found = {group: known[group] for group in asked if group in known}
         shares = {(flow.activity, flow.name): float((~flow.rows["good"]).mean()) for flow in flows}
         for kind in (own for own in self.tables.activities if own.name in self.tables.shares):
             drawn = {flow.name for flow in self.flows if flow.activity is kind}
@@ -159,7 +161,7 @@ class Outcome:
                         float(ends.loc[~ends["is_good"], "count"].sum() / ends["count"].sum()) if len(ends) else 1.0)
         for (kind, name), share in shares.items():
             group = kind.balance_group(name)
-            found[group or f"{kind.name}.{name}"] = groups.get(group, share)
+            found[group or f"{kind.name}.{name}"] = known.get(group, share)
         return list(found.values()) or [1.0 for _ in asked]
 
     def _ends(self, kind: Activity) -> pd.DataFrame:
@@ -227,10 +229,11 @@ class Outcome:
     def backlog(self) -> backlogs.Backlog | None:
         """The worst of any group of publishers, if one grows or is old."""
         tables = self.tables
-        groups = [*(("telemetry", rows) for rows in self._by_entry(tables.telemetry)),
-                  *(("deliveries", rows) for name, rows in tables.deliveries.groupby("group") if name != "attacker")]
+        senders = [*(("telemetry", rows) for rows in self._by_entry(tables.telemetry)),
+                   *(("deliveries", rows) for (name,), rows in groups(tables.deliveries, "group")
+                     if name != "attacker")]
         found = [backlogs.of_rows(rows, tables.shares.get(table, 1.0), tables.resources["time_s"].max(), SETTLING,
-                                  self._tail) for table, rows in groups]
+                                  self._tail) for table, rows in senders]
         return max(filter(None, (*found, *backlogs.without_subscriber(tables))), default=None)
 
     @property

@@ -207,7 +207,7 @@ import pandas as pd
 
 from .._base.interrupts import undisguised
 from .._base.points import cells
-from .._base.quantities import COLUMNS, Quantity, describe, half_width, percentile
+from .._base.quantities import COLUMNS, Quantity, by_run, describe, half_width, percentile
 from .._store.idle_samples import SAMPLES, Repeated
 from .._store.records import INFIX
 from .._store.whole import Moments
@@ -222,14 +222,12 @@ ORDER = ("operations", "telemetry", "events", "handshakes", "deliveries", "publi
 def _measured(tables: Tables) -> Iterator[tuple[Quantity, np.ndarray, np.ndarray, Moments | Repeated | None]]:
     """Each quantity that has values: those that were kept, the run of each, and what all tell if not all were kept."""
     for name, quantity in _named(tables):
-        known = quantity.values.notna().to_numpy()
+        values, runs = quantity.known()
         whole: Moments | Repeated | None = tables.moments.get((int(quantity.point), quantity.name))
         if INFIX not in quantity.name and SAMPLES in quantity.rows and (quantity.rows[SAMPLES] > 1).any():
-            whole = Repeated(*(own.to_numpy()[known] for own in (
-                quantity.values.astype(float), quantity.rows[SAMPLES], quantity.rows["run"])))
-        if known.any() or whole:
-            yield (quantity._replace(name=name), quantity.values.to_numpy(dtype=float)[known],
-                   quantity.rows["run"].to_numpy()[known], whole)
+            whole = Repeated(values, quantity.rows[SAMPLES].to_numpy()[quantity.values.notna()], runs)
+        if len(values) or whole:
+            yield quantity._replace(name=name), values, runs, whole
 
 
 def _named(tables: Tables) -> Iterator[tuple[str, Quantity]]:
@@ -258,7 +256,7 @@ def of_runs(tables: Tables) -> pd.DataFrame:
     rows = []
     for (point, name, unit, _, _), kept, runs, whole in _measured(tables):
         found = ({run: own.describe(kept[runs == run]) for run, own in whole.by_run()} if whole else
-                 {run: describe(kept[runs == run], runs[runs == run]) for run in np.unique(runs)})
+                 {run: describe(own, np.full(len(own), run)) for run, own in by_run(kept, runs).items()})
         rows += [{"point": int(point), "run": int(run), "quantity": name, "unit": unit, **statistics}
                  for run, statistics in found.items()]
     return pd.DataFrame(rows, columns=["point", "run", "quantity", "unit", *COLUMNS])
@@ -268,7 +266,7 @@ def percentile_of(tables: Tables, names: Collection[str], share: float) -> dict[
     """Any percentile of some quantities over all repetitions, by point and name, with the `half_width` of the runs'."""
     return {(int(quantity.point), quantity.name): (
         percentile(np.sort(kept), share),
-        half_width([percentile(np.sort(kept[runs == run]), share) for run in np.unique(runs)]))
+        half_width([percentile(np.sort(own), share) for own in by_run(kept, runs).values()]))
         for quantity, kept, runs, _ in _measured(tables) if quantity.name in names and len(kept)}
 
 

@@ -12,7 +12,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from .._base.quantities import half_width
+from .._base.quantities import half_width, sum_of
 
 SAMPLES = "number of samples"  # the column that says how many a row stands for
 SEPARATE = 3600  # the first samples of a node have a row each: ResourceRecorder::SEPARATE_SAMPLES
@@ -44,7 +44,7 @@ class Repeated:
     def describe(self, _kept: NDArray[Any]) -> dict[str, float]:
         """All of `quantities.COLUMNS`. Only repetitions give an interval."""
         total, mean = int(self._times.sum()), self._mean()
-        squares = math.fsum((np.square(self._values - mean) * self._times).tolist())
+        squares = sum_of(np.square(self._values - mean) * self._times)
         order = np.argsort(self._values, kind="stable")
         ordered, ends = self._values[order], np.cumsum(self._times[order])
 
@@ -58,4 +58,4 @@ class Repeated:
                 "max": float(ordered[-1]), "ci95": half_width([own._mean() for _, own in self.by_run()])}
 
     def _mean(self) -> float:
-        return math.fsum((self._values * self._times).tolist()) / int(self._times.sum())
+        return sum_of(self._values * self._times) / int(self._times.sum())

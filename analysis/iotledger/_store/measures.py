@@ -12,6 +12,7 @@ from typing import Iterator, Mapping
 
 import pandas as pd
 
+from .._base.frames import groups
 from .._base.quantities import Quantity
 
 OK = "ok"  # the outcome of what came to a good end
@@ -29,10 +30,10 @@ def is_pending(rows: pd.DataFrame) -> pd.Series:
 def of_ends(rows: pd.DataFrame, name: str, ratio: str) -> Iterator[Quantity]:
     """The latency of what came to a good end, and the share of that. @param name in front of both
     @param ratio what the share is called"""
-    for point, own in rows.groupby("point"):
-        good = own[own["outcome"] == OK]
-        yield Quantity(point, f"{name}.latency", "s", good["latency_s"], good)
-        yield Quantity(point, f"{name}.{ratio}", "1", (own["outcome"] == OK).astype(float).mask(is_pending(own)), own)
+    for (point,), own in groups(rows, "point"):
+        is_good = own["outcome"] == OK
+        yield Quantity(point, f"{name}.latency", "s", own["latency_s"].where(is_good), own)
+        yield Quantity(point, f"{name}.{ratio}", "1", is_good.astype(float).mask(is_pending(own)), own)
 
 
 def message_ended(rows: pd.DataFrame) -> pd.Series:

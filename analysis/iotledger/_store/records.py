@@ -12,6 +12,7 @@ from typing import Iterable, Iterator
 import pandas as pd
 
 from .._base import interrupts
+from .._base.frames import groups
 from .._base.quantities import Quantity
 
 TABLE = "devices"
@@ -60,7 +61,7 @@ def finite(values: pd.Series[float]) -> pd.Series[float]:
 
 def quantities(rows: pd.DataFrame, numbers: Iterable[str]) -> Iterator[Quantity]:
     """Each of some columns of each group, as `sensor.record.wait_s`."""
-    for (point, group), own in rows.groupby(["point", "group"], sort=False):
+    for (point, group), own in groups(rows, "point", "group"):
         for column in numbers:
             yield Quantity(point, f"{group}{INFIX}{column}", split(column)[1], finite(own[column]), own)
 

@@ -6,12 +6,13 @@
 from __future__ import annotations
 
 import math
-from typing import Callable, Iterator, Protocol, Sequence
+from typing import Iterator, Mapping, Protocol, Sequence
 
 import numpy as np
 import pandas as pd
 
-from .._base.quantities import Quantity, mean_of, percentiles, pooled_half_width
+from .._base.frames import condensed, places, selected
+from .._base.quantities import Quantity, by_run, percentiles, pooled_half_width, sum_of
 
 FEWEST_STEPS, MOST_STEPS = 10, 60  # of a curve over time
 OFTEN = 4  # what ends in a step, in the mean, unless that makes too few steps
@@ -31,12 +32,10 @@ class Moments:
 
     def add(self, values: np.ndarray, runs: np.ndarray) -> None:
         """@param runs the repetition of each value"""
-        for run in np.unique(runs):
-            own = values[runs == run]
-            mean = mean_of(own.tolist())
-            self._pieces.setdefault(int(run), []).append(
-                (len(own), mean * len(own), math.fsum(np.square(own - mean).tolist())))
-            self._extremes.setdefault(int(run), []).extend((float(own.min()), float(own.max())))
+        for run, own in by_run(values, runs).items():
+            mean = sum_of(own) / len(own)
+            self._pieces.setdefault(run, []).append((len(own), mean * len(own), sum_of((own - mean) ** 2)))
+            self._extremes.setdefault(run, []).extend((float(own.min()), float(own.max())))
         self.count += len(values)
         self._first_runs += runs[:FEW - len(self._first)].tolist()
         self._first += values[:FEW - len(self._first)].tolist()
@@ -72,17 +71,19 @@ class Course:
         self._counts = pd.DataFrame({"bad": [], "good": []}, dtype="int64")  # by step
         self._least, self._greatest = math.inf, -math.inf
 
-    def add(self, times: pd.Series, is_good: pd.Series) -> None:
-        """@param times [s] @param is_good whether each ended well"""
-        if times.empty:
-            return
+    def add(self, times: np.ndarray, is_good: np.ndarray) -> None:
+        """@param times [s], at least one @param is_good whether each ended well"""
         self._least, self._greatest = min(self._least, times.min()), max(self._greatest, times.max())
         fine = _decade((self._greatest - self._least) / MOST_STEPS)
         if len(self._counts):
             self._counts.index //= 10 ** max(fine - self._fine, 0)
         self._fine = max(fine, self._fine)
-        places = np.floor(times * 10.0**-self._fine if self._fine < 0 else times / 10.0**self._fine).astype("int64")
-        added = pd.DataFrame({"bad": ~is_good, "good": is_good}).groupby(places.to_numpy()).sum()
+        steps = np.floor(times * 10.0**-self._fine if self._fine < 0 else times / 10.0**self._fine).astype("int64")
+        first = steps.min()
+        steps -= first
+        every = np.bincount(steps)
+        bad = np.bincount(steps[~is_good], minlength=len(every))
+        added = pd.DataFrame({"bad": bad, "good": every - bad}, first + np.arange(len(every)))
         self._counts = pd.concat([self._counts, added]).groupby(level=0).sum()
 
     def rates(self) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
@@ -92,8 +93,7 @@ class Course:
             return np.array([]), np.array([]), np.array([])
         steps = min(max(count // OFTEN, FEWEST_STEPS), MOST_STEPS)
         width = step_width(self._greatest - self._least, steps)
-        places = self._counts.index // round(width / 10.0**self._fine)
-        own = self._counts.groupby(places).sum()
+        own = self._counts.groupby(self._counts.index // round(width / 10.0**self._fine)).sum()
         own = own.reindex(range(own.index[0], own.index[-1] + 1), fill_value=0)
         begins = np.arange(own.index[0], own.index[-1] + 2) * width
         return begins, own["good"].to_numpy() / width, own["bad"].to_numpy() / width
@@ -131,33 +131,45 @@ class Whole:
     first began and the last ended [s], by point and run, and `courses` how many ended when in one run, by point.
     """
 
-    def __init__(self, kind: Kind, of_course: Callable[[pd.DataFrame], pd.DataFrame]):
-        """@param of_course the rows of the runs that `courses` are of, their column `ended` counted from its load"""
-        self._kind, self._of_course = kind, of_course
+    def __init__(self, kind: Kind, shown: Mapping[tuple[int, int], float]):
+        """@param shown the points and runs that `courses` are of, each with the time [s] from which it counts"""
+        self._kind, self._shown = kind, shown
         self.courses: dict[int, Course] = {}
         self.ends = self.slowest = self.spans = pd.DataFrame()
 
     def add(self, rows: pd.DataFrame) -> None:
         """Takes further rows."""
         kind = self._kind
-        told = rows.assign(is_good=kind.is_good(rows), ended=kind.ended(rows))
-        told["whom"] = told[kind.whom].where(~told["is_good"], "")
-        by = ["point", "run", *kind.words, "is_good", "whom"]
-        ends = told.groupby(by, sort=False).size().rename("count").reset_index()
-        self.ends = pd.concat([self.ends, ends]).groupby(by, sort=False)["count"].sum().reset_index()
-        good = told[told["is_good"]]
-        self.slowest = pd.concat([self.slowest, good.nlargest(SLOWEST, "latency_s")]).nlargest(SLOWEST, "latency_s")
-        groups = told.groupby(["point", "run"])
-        spans = pd.DataFrame({"begin": groups[kind.begin].min(), "end": groups["ended"].max()})
-        self.spans = pd.concat([self.spans, spans]).groupby(["point", "run"]).agg({"begin": "min", "end": "max"})
-        for point, own in self._of_course(told[told["ended"].notna()]).groupby("point"):
-            self.courses.setdefault(int(point), Course()).add(own["ended"], own["is_good"])
+        is_good, ended = kind.is_good(rows).to_numpy(dtype=bool), kind.ended(rows).to_numpy(dtype=float)
+        keys = {name: rows[name] for name in ("point", "run", *kind.words)}
+        # Each failure keeps its own row, which says whom it hit.
+        ends = condensed({**keys, "is_good": is_good, "place": np.where(is_good, 0, np.arange(len(rows)))},
+                         begin=(np.fmin, rows[kind.begin]), end=(np.fmax, ended))
+        ends["whom"] = np.where(ends["is_good"], "", np.asarray(rows[kind.whom])[ends["place"]])
+        self.ends = pd.concat([self.ends, ends]).groupby(
+            [*keys, "is_good", "whom"], sort=False)["count"].sum().reset_index()
+        spans = pd.concat([self.spans, ends.set_index(["point", "run"])[["begin", "end"]]])
+        self.spans = spans.groupby(["point", "run"]).agg({"begin": "min", "end": "max"})
+        slowest = rows.iloc[_slowest(rows["latency_s"].to_numpy(dtype=float), is_good)]
+        self.slowest = pd.concat([self.slowest, slowest]).nlargest(SLOWEST, "latency_s")
+        for (point, run), own in places(rows["point"], rows["run"]).items():
+            if (point, run) in self._shown and (has_ended := ~np.isnan(ended[own])).any():
+                self.courses.setdefault(point, Course()).add(
+                    selected(ended[own], has_ended) - self._shown[point, run], selected(is_good[own], has_ended))
+
+
+def _slowest(latencies: np.ndarray, is_good: np.ndarray) -> np.ndarray:
+    """The positions of the SLOWEST successes, the slowest first; of equally slow ones the earlier."""
+    is_good = is_good & ~np.isnan(latencies)
+    good = selected(latencies, is_good)
+    least = np.partition(good, -SLOWEST)[-SLOWEST] if len(good) > SLOWEST else -np.inf
+    found = np.flatnonzero(is_good & (latencies >= least))
+    return found[np.argsort(-latencies[found], kind="stable")[:SLOWEST]]
 
 
 def measure(found: dict[tuple[int, str], Moments], quantities: Iterator[Quantity]) -> None:
     """Adds the values of some rows to what is known of their quantities, by point and name."""
-    for point, name, _, values, rows in quantities:
-        known = values.notna().to_numpy()
-        if known.any():
-            found.setdefault((int(point), name), Moments()).add(
-                values.to_numpy(dtype=float)[known], rows["run"].to_numpy()[known])
+    for quantity in quantities:
+        values, runs = quantity.known()
+        if len(values):
+            found.setdefault((int(quantity.point), quantity.name), Moments()).add(values, runs)

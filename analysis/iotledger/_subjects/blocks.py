@@ -19,7 +19,7 @@ from .._figures.report_figures import (AXIS, HALF_PAGE, MAX_POINTS, WHOLE_PAGE, 
                                        shortened, title)
 from .._figures.report_page import Section, Table
 from . import events, failover, ordering
-from .subject import Subject, by_quantity, name_first_run, points_in
+from .subject import Subject, by_quantity, name_first_run, once, points_in
 
 if TYPE_CHECKING:
     from .tables import Tables
@@ -73,6 +73,7 @@ class Blocks(Subject):
                            "consensus time", "commit time on all peers"], rows, len(tables.keys))])
 
 
+@once
 def of_workload(tables: Tables) -> pd.DataFrame:
     """The blocks of the workload's transactions that peers have committed, in order."""
     blocks = tables.blocks

@@ -16,7 +16,7 @@ from .._figures.report_page import MAX_ROWS, Section, Table
 from .._store import old_events
 from .._store.measures import ATTACKED
 from . import reconnects, restrictions
-from .subject import Subject
+from .subject import Subject, once
 
 if TYPE_CHECKING:
     from .tables import Tables
@@ -51,6 +51,7 @@ class Events(Subject):
         yield from restrictions.show(tables)
 
 
+@once
 def faults(tables: Tables, point: int = 0) -> list[tuple[float, str]]:
     """When faults began and ended in the first run [s], and their names. @param point 0: that of `first_run`"""
     events = tables.of_first_run(tables.events, "time_s", point)

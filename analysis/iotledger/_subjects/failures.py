@@ -26,7 +26,7 @@ from .._base.text import noun
 from .._figures.report_page import Section, Table, sentence
 from . import balance, guests
 from .outcomes import Activity
-from .subject import Subject
+from .subject import Subject, once
 
 if TYPE_CHECKING:
     from .tables import Tables
@@ -100,6 +100,7 @@ def _how(activity: Activity, ends: pd.DataFrame) -> list[str]:
     return list(map(activity.tell_end, outcome, codes[0] if codes else [""] * len(ends)))
 
 
+@once
 def kinds_of(tables: Tables) -> list[tuple[int, int, str, str, Any]]:
     """Each kind of failure at each point, the most frequent first: count, point, what failed, how, affected nodes."""
     found = [*balance.failures(tables), *guests.failures(tables)]

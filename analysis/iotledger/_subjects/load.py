@@ -5,8 +5,7 @@
 
 from __future__ import annotations
 
-import weakref
-from typing import TYPE_CHECKING, Any, Iterator, NamedTuple, Sequence
+from typing import TYPE_CHECKING, Iterator, NamedTuple, Sequence
 
 import numpy as np
 import pandas as pd
@@ -16,7 +15,7 @@ from .._figures import figures
 from .._figures.report_figures import Figure, over_time, shortened, step_edges, title
 from .._figures.report_page import Section, Table
 from . import events, steady
-from .subject import Subject
+from .subject import Subject, once
 
 if TYPE_CHECKING:
     from .tables import Tables
@@ -30,8 +29,6 @@ FAMILIES = {"core": ("cpu", "thread"), "link": ("sending", "receiving", "trunk",
 FULL = 0.9  # of the time busy; a wait grows as 1 / (1 - busy), so it is ten times the work there
 MOST_LINES = 5  # in the terminal
 ONE_NODE = 0.2  # of a role's busy time; a node that has less of it does not stand for the role
-
-_found: weakref.WeakKeyDictionary[Tables, dict[int, list[Use]]] = weakref.WeakKeyDictionary()
 
 
 class Load(Subject):
@@ -157,11 +154,10 @@ def fullest(found: Sequence[Use], family: str) -> Use | None:
     return next((use for use in found if use.kind in FAMILIES[family] and use.busy > 0), None)
 
 
+@once
 def of_points(tables: Tables) -> dict[int, list[Use]]:
     """What was used at each point under steady load. Answers, conditions and the report all read this."""
-    if tables not in _found:
-        _found[tables] = uses(tables.load, steady.spans(tables)) if len(tables.load) else {}
-    return _found[tables]
+    return uses(tables.load, steady.spans(tables)) if len(tables.load) else {}
 
 
 def _tell(use: Use | None) -> str:
@@ -195,10 +191,14 @@ def _curve(rows: pd.DataFrame, run: pd.DataFrame, column: str, node: str, label:
     edges = np.unique(run[["begin", "end"]].to_numpy())
     edges = edges[step_edges(edges)]
     values, names = np.zeros(len(edges)), np.full(len(edges), "", dtype=object)
-    row: Any
-    for row in rows.sort_values(column, kind="stable").itertuples():  # the greatest comes last
-        steps = slice(np.searchsorted(edges, row.begin, "right"), np.searchsorted(edges, row.end, "left") + 1)
-        values[steps], names[steps] = getattr(row, column), f"{row.kind} {getattr(row, node)}"
+    rows = rows.sort_values(column, kind="stable")
+    firsts = np.searchsorted(edges, rows["begin"], "right")
+    counts = np.maximum(np.searchsorted(edges, rows["end"], "left") + 1 - firsts, 0)  # of the steps that a row covers
+    covered = np.repeat(firsts + counts - np.cumsum(counts), counts) + np.arange(counts.sum())
+    greatest = np.full(len(edges), -1)
+    np.maximum.at(greatest, covered, np.repeat(np.arange(len(rows)), counts))
+    shown = rows.iloc[greatest[greatest >= 0]]
+    values[greatest >= 0], names[greatest >= 0] = shown[column], shown["kind"] + " " + shown[node]
     values[0], names[0] = values[1], names[1]
     return {"type": "scatter", "mode": "lines", "x": shortened(edges), "y": shortened(values), "text": names.tolist(),
             "name": label, "legendgroup": label, "line": {"shape": "vh", "color": colour, "width": 1.6},

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, Iterable, Iterator, Sequence
 
 import pandas as pd
 
+from .._base.frames import groups, selected
 from .._base.points import Point, yaml_value
 from .._base.quantities import Quantity, has_intervals
 from .._base.text import human, print_table
@@ -73,19 +74,16 @@ class Operations(Activity):
     def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series]:
         return {part: rows[f"{part}_s"] for part in PARTS}
 
-    def count_work(self, tables: Tables) -> pd.Series:
-        counts = tables.count(self.name, ["outcome"]).drop(list(ATTACKED), level="outcome", errors="ignore")
-        return counts.groupby(["point", "run"]).sum()
-
     def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
         """Latency, its parts, size and success of each kind of operation; of an attack whether it was refused."""
-        for point, own in rows.groupby("point"):
-            for name in in_order(own["operation"]):
-                meant = own[own["operation"] == name]
+        for (point,), own in groups(rows, "point"):
+            flows = dict(self.flows(own))
+            for name in in_order(flows):
+                meant = flows[name]
                 if meant["outcome"].isin(ATTACKED).all():
                     yield Quantity(point, f"{name}.refused", "1", meant["outcome"] == "refused", meant)
                     continue
-                answered = meant[meant["outcome"].isin(ANSWERED)]
+                answered = selected(meant, self.is_good(meant))
                 for quantity, times in {"latency": answered["latency_s"], **self.stages(answered)}.items():
                     yield Quantity(point, f"{name}.{quantity}", "s", times, answered)
                 yield Quantity(point, f"{name}.bytes", "B", meant["bytes"], meant)
@@ -101,9 +99,8 @@ class Operations(Activity):
 
     def latencies(self, tables: Tables) -> dict[str, pd.Series]:
         """The latencies [s] of the operations that came to an answer, by kind."""
-        answered = tables.operations[tables.operations["outcome"].isin(ANSWERED)]
-        return {name: answered.loc[answered["operation"] == name, "latency_s"]
-                for name in in_order(answered["operation"])}
+        found = super().latencies(tables)
+        return {name: found[name] for name in in_order(found)}
 
     def cards(self, tables: Tables) -> Iterator[Card]:
         """How many operations there were, and how many failed: that a key was found to be wrong is an answer."""

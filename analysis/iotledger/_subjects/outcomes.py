@@ -8,15 +8,17 @@ from __future__ import annotations
 from collections import Counter
 from typing import TYPE_CHECKING, Iterator, Mapping, Sequence
 
+import numpy as np
 import pandas as pd
 
+from .._base.frames import groups, selected
 from .._base.points import Point
 from .._base.quantities import Quantity, has_intervals
 from .._base.text import print_table
 from .._figures import figures, report_figures
 from .._figures.report_page import Card, Section, Table
 from .._store.measures import IN_FLIGHT, OK, is_pending, of_ends
-from .subject import Subject, by_quantity, latency_cells, latency_head, points_in
+from .subject import Subject, by_quantity, latency_cells, latency_head, once, points_in
 
 if TYPE_CHECKING:
     from .tables import Tables
@@ -35,6 +37,7 @@ def other_reasons(events: pd.DataFrame) -> Counter[str]:
 class Activity(Subject):
     """A table whose rows have a `latency_s` and an outcome. Failures, energy and `find` count them."""
 
+    categorical = ("outcome", "cause", "code", "kind", "group", "operation", "round")
     is_sampled = True
     nouns: str  # what its rows are called
     group = ""  # the column that divides them into flows, if any
@@ -122,11 +125,11 @@ class Activity(Subject):
 
     def flows(self, rows: pd.DataFrame) -> list[tuple[str, pd.DataFrame]]:
         """The rows by the value of `group`."""
-        return [(str(name), own) for name, own in rows.groupby(self.group, sort=False)] if self.group else [("", rows)]
+        return [(str(name), own) for (name,), own in groups(rows, self.group)] if self.group else [("", rows)]
 
     def count_work(self, tables: Tables) -> pd.Series:
         """How much of `work` each run has, however it ended, by point and run."""
-        return tables.count(self.name)
+        return self.counted(tables.whole(self.name).ends).groupby(["point", "run"])["count"].sum()
 
     def work_of(self, tables: Tables, roles: set[str]) -> dict[str, pd.Series]:
         """The same for each of some roles that works for it."""
@@ -146,9 +149,7 @@ class Activity(Subject):
 
     def latencies(self, tables: Tables) -> dict[str, pd.Series]:
         """The latencies [s] of the successes, of each flow that has any."""
-        rows = tables.rows(self)
-        return {self.prefix.format(flow): found for flow, own in self.flows(rows)
-                if len(found := own.loc[self.is_good(own), "latency_s"])}
+        return _latencies(tables, self)
 
     def cards(self, tables: Tables) -> Iterator[Card]:
         ends = tables.whole(self.name).ends
@@ -191,3 +192,11 @@ class Activity(Subject):
             yield Section(self.heading.format(flow), self.note, plots,
                           report_figures.curve_legend(summary, frame) if plots else [],
                           tables=[self.table(tables, flow, rows, summary)])
+
+
+@once
+def _latencies(tables: Tables, activity: Activity) -> dict[str, pd.Series]:
+    """In ascending order, which each of several plots would otherwise have to establish."""
+    return {activity.prefix.format(flow): pd.Series(np.sort(found))
+            for flow, own in activity.flows(tables.rows(activity))
+            if len(found := selected(own["latency_s"], activity.is_good(own)))}

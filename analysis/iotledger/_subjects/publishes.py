@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Iterator
 
 import pandas as pd
 
+from .._base.frames import selected
 from .._base.text import human, noun, percent
 from .._figures.report_page import Card, Section
 from .._store.measures import OK
@@ -47,8 +48,8 @@ class Publishes(Activity):
                 list(zip(drops["point"], drops["run"], drops["peer"])))
             is_old = rows.join(ends, on=["point", "run"])["end"] - rows["start_s"] > STUCK_AFTER
             is_stuck = (rows["outcome"] == UNFINISHED) & is_old & is_limited
-            rows = rows.assign(outcome=rows["outcome"].mask(is_stuck, STUCK))
-        return rows[rows["outcome"] != UNFINISHED]
+            rows = rows.assign(outcome=rows["outcome"].astype(str).mask(is_stuck, STUCK).astype("category"))
+        return selected(rows, rows["outcome"] != UNFINISHED)
 
     def is_stalled(self, rows: pd.DataFrame) -> bool:
         is_stuck = rows["outcome"] == STUCK

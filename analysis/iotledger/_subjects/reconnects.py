@@ -19,7 +19,7 @@ from .._base.quantities import Quantity
 from .._base.text import human, print_table
 from .._figures import figures, report_figures
 from .._figures.report_page import Section, Table, caption
-from .subject import by_quantity, points_in, roles_of
+from .subject import by_quantity, once, points_in, roles_of
 
 if TYPE_CHECKING:
     from .tables import Tables
@@ -81,14 +81,17 @@ def _gaps(events: pd.DataFrame, broker: str) -> pd.DataFrame:
     return gaps[(rows["event"] == LOST) & ~is_locked_out]
 
 
-def _of_points(tables: Tables) -> Iterator[tuple[int, pd.DataFrame, pd.DataFrame]]:
+@once
+def _of_points(tables: Tables) -> list[tuple[int, pd.DataFrame, pd.DataFrame]]:
     """The points at which clients lost a broker by an outage: their events, and `waits` with the `run`."""
     faults = tables.events[tables.events["event"].isin(FAULTS)]
+    found = []
     for point in points_in(faults[faults["node"].astype(str).str.fullmatch(BROKER)]):
         events = tables.events[tables.events["point"] == point]
         rows = pd.concat([waits(own).assign(run=run) for run, own in events.groupby("run")], ignore_index=True)
         if len(rows):
-            yield point, events, rows
+            found.append((point, events, rows))
+    return found
 
 
 def quantities(tables: Tables) -> Iterator[Quantity]:

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any, Iterator, Mapping, Sequence
 import numpy as np
 import pandas as pd
 
+from .._base.frames import extended, groups, selected
 from .._base.quantities import Quantity, has_intervals
 from .._base.text import LEAST_SHARE, human, percent, scale_for
 from .._figures import figures
@@ -60,7 +61,8 @@ class Resources(Subject):
         """Adds `begin_s`, where a row begins, and its number of samples."""
         rows = super().read(tables)
         before = rows.groupby(["point", "run", "node", "role"], sort=False)["time_s"].shift(1)
-        return rows.assign(begin_s=before.fillna(0.0), **{idle_samples.SAMPLES: idle_samples.count})
+        rows = extended(rows, begin_s=before.fillna(0.0))
+        return extended(rows, **{idle_samples.SAMPLES: idle_samples.count(rows)})
 
     def is_needed(self, rows: pd.DataFrame) -> pd.Series:
         return rows["role"] != DEVICE
@@ -171,11 +173,13 @@ def _usage(summary: pd.DataFrame, frame: Frame, colours: Mapping[str, str],
 def _over_time(resources: pd.DataFrame, nodes: Sequence[str],
                faults: Sequence[tuple[float, str]]) -> Iterator[Figure]:
     """What nodes used over time. @param resources of one run"""
-    shown = resources[resources["node"].isin(nodes) & ~resources["role"].isin(BESIDE_NODES)]
+    shown = selected(resources, resources["node"].isin(nodes) & ~resources["role"].isin(BESIDE_NODES))
+    of_node = {node: rows for (node,), rows in groups(shown, "node")}
     for column, heading, is_rate in SERIES:
         if not (shown[column] > 0).any():
             continue
-        data = [_series(shown, node, column, is_rate, colour) for node, colour in zip(nodes, figures.CURVE_COLOURS)]
+        data = [_series(of_node[node], node, column, is_rate, colour)
+                for node, colour in zip(nodes, figures.CURVE_COLOURS)]
         vertical = {"tickformat": "~%"}
         if column != "cpu_util":
             most = max(value for line in data for value in line["y"])
@@ -185,8 +189,7 @@ def _over_time(resources: pd.DataFrame, nodes: Sequence[str],
         yield over_time(data, heading, {**vertical, "rangemode": "tozero"}, faults)
 
 
-def _series(resources: pd.DataFrame, node: str, column: str, is_rate: bool, colour: str) -> Figure:
-    rows = resources[resources["node"] == node]
+def _series(rows: pd.DataFrame, node: str, column: str, is_rate: bool, colour: str) -> Figure:
     lengths = (rows["time_s"] - rows["begin_s"]).to_numpy()
     amounts = rows[column].to_numpy(dtype=float) * (1.0 if is_rate else lengths)
     edges = np.append(rows["time"].iloc[0] - lengths[0], rows["time"])

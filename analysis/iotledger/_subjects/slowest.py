@@ -15,6 +15,7 @@ import numpy as np
 import numpy.typing as npt
 import pandas as pd
 
+from .._base.frames import places, selected
 from .._base.text import human
 from .._figures import report_figures
 from .._figures.figures import PART_NAMES, Bar, spoken, title_of
@@ -54,18 +55,17 @@ def _split(rows: pd.DataFrame, is_good: pd.Series, by: str, parts: Mapping[str, 
     latencies, good = rows["latency_s"].to_numpy(dtype=float), is_good.to_numpy(dtype=bool)
     times = {name: values.to_numpy(dtype=float) for name, values in parts.items()}
 
-    def group(places: npt.NDArray[np.intp]) -> Group:
-        known = {name: own[~np.isnan(own)] for name, values in times.items() for own in [values[places]]}
-        means = {name: own.mean() for name, own in known.items() if len(own)}
-        return Group(len(places), latencies[places].mean(), means)
+    def group(members: npt.NDArray[np.intp]) -> Group:
+        means = {name: known.mean() for name, values in times.items() for own in [values[members]]
+                 if len(known := selected(own, ~np.isnan(own)))}
+        return Group(len(members), latencies[members].mean(), means)
 
-    found = rows.groupby(["point", by] if by else "point").indices
-    for key, places in sorted(found.items(), key=lambda item: int(item[1][0])):  # as the table has them
-        point, kind = key if by else (key, "")
-        if len(places := places[good[places]]):
-            rest = len(places) - math.ceil(len(places) / ONE_IN)
-            places = places[np.argpartition(latencies[places], rest)]
-            yield Split(int(point), kind, group(places[rest:]), group(places[:rest]) if rest else None)
+    every = np.arange(len(rows))
+    for (point, *kind), own in places(rows["point"], *([rows[by]] if by else [])).items():
+        if len(members := selected(every[own], good[own])):
+            rest = len(members) - math.ceil(len(members) / ONE_IN)
+            members = members[np.argpartition(latencies[members], rest)]
+            yield Split(int(point), "".join(kind), group(members[rest:]), group(members[:rest]) if rest else None)
 
 
 def show(tables: Tables, activity: Activity, rows: pd.DataFrame, note: str = "") -> Iterator[Section]:

@@ -7,8 +7,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+import numpy as np
 import pandas as pd
 
+from .._base.frames import condensed
 from .._store.measures import is_pending
 from .outcomes import Activity
 from .publishes import ACKS
@@ -58,9 +60,11 @@ def _of_table(tables: Tables, kind: Activity) -> pd.DataFrame:
     """The flows of one table. Of a run's flows, those of the lowest `rank` are the main ones."""
     rows = judged(kind, tables.rows(kind))
     done = rows[kind.begin] + rows["latency_s"].where(kind.is_answered(rows)).fillna(0.0)  # a vain wait is no work
-    flows = rows[RUN].assign(flow=rows[kind.group] if kind.group else "", begin=rows[kind.begin], done=done,
-                             is_pending=is_pending(rows)).groupby([*RUN, "flow"], as_index=False).agg(
-        first=("begin", "min"), last=("begin", "max"), done=("done", "max"), is_pending=("is_pending", "all"))
+    keys = {"point": rows["point"], "run": rows["run"]} | ({"flow": rows[kind.group]} if kind.group else {})
+    flows = condensed(keys, first=(np.fmin, rows[kind.begin]), last=(np.fmax, rows[kind.begin]), done=(np.fmax, done),
+                      is_pending=(np.logical_and, is_pending(rows)))
+    flows = (flows if kind.group else flows.assign(flow="")).groupby([*RUN, "flow"], as_index=False).agg(
+        {"first": "min", "last": "max", "done": "max", "is_pending": "all"})
     names = {flow: kind.flow_name(tables, flow) for flow in flows["flow"].unique()}
     settles = (flows["first"] < flows["last"]) & (not kind.are_sequential)
     return flows.assign(

@@ -5,8 +5,9 @@
 
 from __future__ import annotations
 
+import functools
 import math
-from typing import TYPE_CHECKING, Any, Iterable, Iterator, Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Callable, Concatenate, Iterable, Iterator, Mapping, ParamSpec, Sequence, TypeVar
 
 import pandas as pd
 
@@ -22,6 +23,9 @@ if TYPE_CHECKING:
 WHOLE_RUN = "System"
 PERCENTILES = ("p50", "p95", "p99", "max")
 
+Arguments = ParamSpec("Arguments")
+Found = TypeVar("Found")
+
 
 class Subject:
     """A result table: how it is read, and what the summary, the terminal and the report show of it.
@@ -32,6 +36,9 @@ class Subject:
     name: str  # of its file, without .csv
     chapter = WHOLE_RUN  # its heading in a report that has several
     columns: Sequence[str] = ()  # that are read, if not all that its section describes
+    # Columns with few different texts, which are categorical so that comparing them is fast. Group by them with
+    # `frames.groups`: pandas' groupby and value_counts may also list texts that the rows at hand do not have.
+    categorical: Sequence[str] = ()
     is_sampled = False  # whether only a random part of a long table is kept; `measure` then sees all rows
     # Whether its numbers are all times. Up to 15 digits, which are 11 days, pandas' faster parser is exact too.
     has_only_times = False
@@ -73,6 +80,18 @@ class Subject:
     def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         """Its sections of the report."""
         return iter(())
+
+
+def once(find: Callable[Concatenate[Tables, Arguments], Found]) -> Callable[Concatenate[Tables, Arguments], Found]:
+    """Makes a function of some tables remember its results for as long as these exist. Callers must not change them."""
+    @functools.wraps(find)
+    def remembering(tables: Tables, /, *arguments: Arguments.args, **named: Arguments.kwargs) -> Found:
+        if (key := (find, *arguments, *named.items())) not in tables.remembered:
+            tables.remembered[key] = find(tables, *arguments, **named)
+        found: Found = tables.remembered[key]
+        return found
+
+    return remembering
 
 
 def roles_of(nodes: pd.Series[str]) -> pd.Series[str]:

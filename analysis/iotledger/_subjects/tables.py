@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import itertools
 from collections import Counter
 from contextlib import contextmanager
 from functools import cached_property
@@ -16,6 +17,7 @@ import pandas as pd
 
 from .._base import interrupts
 from .._base.described import FAULTS
+from .._base.frames import condensed, extended, joined, selected
 from .._base.points import Point, parse_quantity, short_labels, short_names, yaml_value
 from .._base.text import listed
 from .._store import manifest, parquet, records
@@ -52,6 +54,7 @@ class Tables:
         self.unfinished = ""  # as in `4 of 8 runs had finished`, if the tables lack runs of their sweep
         self.shares: dict[str, float] = {}  # of the rows of tables that were too long to be kept
         self.moments: dict[tuple[int, str], Moments] = {}  # of these tables' quantities, by point and name
+        self.remembered: dict[tuple[Any, ...], Any] = {}  # by `once`
         self._rows: dict[str, pd.DataFrame] = {}
         self._wholes: dict[str, Whole] = {}
         self._scenarios: dict[int, Mapping[str, Any]] = {}
@@ -121,16 +124,16 @@ class Tables:
 
     def _add_to_whole(self, activity: Activity, rows: pd.DataFrame) -> None:
         if activity.name not in self._wholes:
-            self._wholes[activity.name] = Whole(activity, self._of_courses)
+            self._wholes[activity.name] = Whole(activity, self._courses)
         self._wholes[activity.name].add(rows)
 
-    def _of_courses(self, rows: pd.DataFrame) -> pd.DataFrame:
-        """The rows of `first_run`, and with faults those of the same run at further points."""
+    @cached_property
+    def _courses(self) -> dict[tuple[int, int], float]:
+        """`first_run`, and with faults the same run at further points, each with when its load began [s]."""
         points = [self.first_run[0]]
         if len(self.points) > 1 and self.all_events["event"].isin(FAULTS).any():
             points += [point.number for point in self.points if point.number not in points][:MOST_COURSES - 1]
-        own = rows[rows["point"].isin(points) & (rows["run"] == self.first_run[1])]
-        return own.assign(ended=self.of_load(own, "ended"))
+        return {(point, self.first_run[1]): self._load_began.get((point, self.first_run[1]), 0.0) for point in points}
 
     @cached_property
     def workload(self) -> pd.DataFrame:
@@ -179,19 +182,20 @@ class Tables:
         return Subject.read(BY_NAME["events"], self)
 
     @cached_property
-    def _load_began(self) -> pd.Series:
+    def _load_began(self) -> dict[tuple[int, int], float]:
         """When the load of each point and run began [s]; of those without a ledger, as the run did."""
         rows = self.all_events[self.all_events["event"] == LOAD_BEGAN]
-        return rows.groupby(["point", "run"])["time_s"].min()
+        return rows.groupby(["point", "run"])["time_s"].min().to_dict()
 
     def of_load(self, rows: pd.DataFrame, column: str) -> pd.Series:
         """Times of some rows, counted from when the load of their run began."""
-        began = self._load_began.reindex(pd.MultiIndex.from_frame(rows[["point", "run"]])).fillna(0.0)
-        return rows[column] - began.to_numpy()
+        runs = condensed({"point": rows["point"], "run": rows["run"]})
+        began = [float(self._load_began.get(run, 0.0)) for run in zip(runs["point"], runs["run"])]
+        return rows[column] - np.repeat(began, runs["count"])
 
     def tell_clock(self) -> str:
         """Says what times count from, where that is not the begin of the run."""
-        return "" if self.first_run not in self._load_began.index else "Time 0 is the start of the ledger's workload."
+        return "" if self.first_run not in self._load_began else "Time 0 is the start of the ledger's workload."
 
     @cached_property
     def first_run(self) -> tuple[int, int]:
@@ -213,36 +217,48 @@ class Tables:
 
         A column that the table has not is empty.
         """
-        name = subject.name
+        if subject.name not in self:
+            return subject.prepare(self, pd.DataFrame(columns=["point", "run", *words, *numbers]))
+        chunks, kept = self._chunks(subject, words, numbers), []
+        for rows in chunks:
+            kept.append(rows)
+            if subject.is_sampled and sum(map(len, kept)) > MOST_ROWS:
+                chunks, kept = itertools.chain(iter(kept), chunks), []  # the first ones are freed once they are sampled
+                return joined(self._sample(subject, chunks))
+        return joined(kept)
+
+    def _chunks(self, subject: Subject, words: Sequence[str], numbers: Sequence[str]) -> Iterator[pd.DataFrame]:
+        """The rows for `read`, prepared, piece by piece."""
         columns = ["point", "run", *words, *numbers]
-        if name not in self:
-            return subject.prepare(self, pd.DataFrame(columns=columns))
-        draw, share, kept = np.random.default_rng(0), 1.0, []
-        types = {**dict.fromkeys(words, str), **dict.fromkeys(numbers if name == "devices" else (), float)}
-        with self._open(name) as file, pd.read_csv(
+        types = {**{word: "category" if word in subject.categorical else str for word in words},
+                 **dict.fromkeys(numbers if subject.name == "devices" else (), float)}
+        with self._open(subject.name) as file, pd.read_csv(
                 file, usecols=columns.__contains__, dtype=types, keep_default_na=False,
                 na_values=dict.fromkeys(numbers, ["", "nan", "-nan"]), chunksize=CHUNK,
                 float_precision="high" if subject.has_only_times else "round_trip") as chunks:
             for rows in chunks:
                 # One run has no point, and an earlier release wrote fewer columns.
-                rows = rows.assign(**{column: 1 if column == "point" else "" if column in words else np.nan
-                                      for column in columns if column not in rows})
-                if rows.empty:
-                    rows = rows.astype(dict.fromkeys(numbers, float))
-                rows = subject.prepare(self, rows)
-                lots = pd.Series(draw.random(len(rows)), rows.index).mask(subject.is_needed(rows), 0.0)
-                if share < 1:
-                    self._measure(subject, rows)
-                kept += _below(share, [(rows, lots)])
-                while subject.is_sampled and sum((lots > 0).sum() for _, lots in kept) > MOST_ROWS:
-                    if share == 1:  # what all rows tell has to be known from here on
-                        for part, _ in kept:
-                            self._measure(subject, part)
-                    share /= 2
-                    kept = _below(share, kept)
+                rows = extended(rows, **{column: 1 if column == "point" else "" if column in words else np.nan
+                                         for column in columns if column not in rows})
+                yield subject.prepare(self, rows.astype(dict.fromkeys(numbers, float)) if rows.empty else rows)
+
+    def _sample(self, subject: Subject, chunks: Iterable[pd.DataFrame]) -> list[pd.DataFrame]:
+        """The rows that a table needs, and a random part of the others: a half, a quarter … so that MOST_ROWS do."""
+        draw, share, kept = np.random.default_rng(0), 1.0, []
+        for rows in chunks:
+            lots = np.where(subject.is_needed(rows), 0.0, draw.random(len(rows)))
+            if share < 1:
+                self._measure(subject, rows)
+            kept += _below(share, [(rows, lots)])
+            while sum(np.count_nonzero(lots) for _, lots in kept) > MOST_ROWS:
+                if share == 1:  # what all rows tell has to be known from here on
+                    for part, _ in kept:
+                        self._measure(subject, part)
+                share /= 2
+                kept = _below(share, kept)
         if share < 1:
-            self.shares[name] = share
-        return pd.concat([rows for rows, _ in kept], ignore_index=True)
+            self.shares[subject.name] = share
+        return [rows for rows, _ in kept]
 
     def _measure(self, subject: Subject, rows: pd.DataFrame) -> None:
         """Takes what some rows tell, as not all of their table are kept."""
@@ -255,8 +271,8 @@ class Tables:
     def of_first_run(self, rows: pd.DataFrame, column: str, point: int = 0) -> pd.DataFrame:
         """The rows of `first_run`, or of that run at another point; `time` [s] is @p column, from the load's begin."""
         point, run = point or self.first_run[0], self.first_run[1]
-        own = rows[(rows["point"] == point) & (rows["run"] == run)]
-        return own.assign(time=self.of_load(own, column))
+        own = selected(rows, (rows["point"] == point) & (rows["run"] == run))
+        return extended(own, time=self.of_load(own, column))
 
     def labelled(self, summary: pd.DataFrame) -> pd.DataFrame:
         """A summary with the short labels of `values` in its columns of swept keys."""
@@ -274,6 +290,6 @@ class Tables:
         return ", ".join(f"{name} {value}" for name, value in zip(self.names, values))
 
 
-def _below(share: float, parts: Iterable[tuple[pd.DataFrame, pd.Series]]) -> list[tuple[pd.DataFrame, pd.Series]]:
+def _below(share: float, parts: Iterable[tuple[pd.DataFrame, np.ndarray]]) -> list[tuple[pd.DataFrame, np.ndarray]]:
     """The rows, and their lots, that were drawn."""
-    return [(rows[lots < share], lots[lots < share]) for rows, lots in parts]
+    return [(selected(rows, lots < share), selected(lots, lots < share)) for rows, lots in parts]

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any, Iterator, Mapping, Sequence
 import numpy as np
 import pandas as pd
 
+from .._base.frames import groups
 from .._base.points import Point
 from .._base.quantities import Quantity, has_intervals
 from .._base.text import clipped, listed, print_table, shortened
@@ -135,7 +136,7 @@ class Transactions(Activity):
 
     def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
         """Latency, its stages, success and size of the transactions and queries of each round."""
-        for (point, label), own in rows.groupby(["point", "round"], sort=False):
+        for (point, label), own in groups(rows, "point", "round"):
             good = own[own["success"]]
             yield Quantity(point, f"{label}.latency", "s", good["latency_s"], good)
             writes = good[good["kind"] == "write"]

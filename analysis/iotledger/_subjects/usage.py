@@ -10,6 +10,7 @@ from typing import Iterator
 import numpy as np
 import pandas as pd
 
+from .._base.frames import extended, selected
 from .._base.quantities import Quantity
 
 # Resources: what counts in total, and roles that are no nodes, as they run on another's.
@@ -26,7 +27,7 @@ def measured(samples: pd.DataFrame) -> pd.DataFrame:
 
     Earlier releases wrote no `measured_s`, and measured all the time."""
     lengths = samples["measured_s"].fillna(samples["time_s"] - samples["begin_s"])
-    return samples.assign(measured_s=lengths)[lengths > 0]
+    return selected(extended(samples, measured_s=lengths), lengths > 0)
 
 
 def of_hosts(samples: pd.DataFrame) -> Iterator[Quantity]:

@@ -79,7 +79,7 @@ def loads(tables: Tables) -> dict[int, Properties]:
     rows = rows[~rows["round"].isin(list(map(str, preparing)))]
     if rows.empty:
         return found
-    rounds = rows.groupby(["point", "run", "round"])
+    rounds = rows.groupby(["point", "run", rows["round"].astype(str)])
     seconds = rounds["committed_s"].max() - rounds["submit_s"].min()
     rates = rounds.size() / tables.shares.get("transactions", 1.0) / seconds[seconds > 0]
     for name, values in (("tps", rates), ("envelopeBytes", rounds["envelope_bytes"].mean()), (
