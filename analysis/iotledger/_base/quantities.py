@@ -126,8 +126,9 @@ def percentiles(values: Sequence[float] | np.ndarray) -> dict[str, float]:
 
 def by_run(values: np.ndarray, runs: np.ndarray) -> dict[int, np.ndarray]:
     """The values of each repetition. @param runs the repetition of each value"""
-    if not len(runs) or runs.min() == runs.max():
-        return {int(run): values for run in runs[:1]}
+    if (runs[1:] >= runs[:-1]).all():  # as tables have them
+        starts = np.flatnonzero(runs[1:] > runs[:-1]) + 1
+        return dict(zip(map(int, (*runs[:1], *runs[starts])), np.split(values, starts)))
     return {int(run): values[own] for (run,), own in sorted(places(runs).items())}
 
 

@@ -38,13 +38,15 @@ class Balance(Subject):
     def quantities(self, tables: Tables) -> Iterator[Quantity]:
         """What summary.csv says of the balance: one value for each run."""
         for point, rows in tables.balance.groupby("point"):
-            is_lost = rows["outcome"] == LOST
-            chosen = {head: rows["outcome"] == outcome for outcome, head in HEADS.items()}
-            chosen |= {f"lost.{cause}": is_lost & (rows["cause"] == cause)
-                       for cause in sorted(rows.loc[is_lost, "cause"].unique())}
-            for name, counts in chosen.items():
-                totals = rows["count"].where(counts, 0).groupby(rows["run"]).sum()
-                yield Quantity(point, f"balance.{name.replace(' ', '-')}", "1", totals, totals.index.to_frame())
+            counts, outcomes, causes = (rows[name].to_numpy() for name in ("count", "outcome", "cause"))
+            chosen = {head: outcomes == outcome for outcome, head in HEADS.items()}
+            chosen |= {f"lost.{cause}": (outcomes == LOST) & (causes == cause)
+                       for cause in sorted(set(causes[outcomes == LOST]))}
+            totals = pd.DataFrame({name: counts * is_counted for name, is_counted in chosen.items()}).groupby(
+                rows["run"].to_numpy()).sum()
+            runs = totals.index.to_frame(name="run")
+            for name in chosen:
+                yield Quantity(point, f"balance.{name.replace(' ', '-')}", "1", totals[name], runs)
             for group, own in rows.groupby("group"):
                 shares = pd.Series({run: loss_of(of_run) for run, of_run in own.groupby("run")}).rename_axis("run")
                 yield Quantity(point, f"balance.{group}.loss", "1", shares, shares.index.to_frame())
@@ -84,10 +86,10 @@ def loss_of(rows: pd.DataFrame) -> float:
 
     Messages that nobody subscribes to count only if there are no others; the broker is their destination then.
     """
-    wanted = rows[rows["subscriber"] != ""]
-    rows = wanted if len(wanted) else rows
-    arrived = rows.loc[rows["outcome"].isin((OK, NO_SUBSCRIBER)), "count"].sum()
-    failed = rows.loc[rows["cause"] != "", "count"].sum()
+    is_wanted, outcomes = rows["subscriber"].to_numpy() != "", rows["outcome"].to_numpy()
+    counts = rows["count"].to_numpy() * (is_wanted if is_wanted.any() else 1)
+    arrived = counts[(outcomes == OK) | (outcomes == NO_SUBSCRIBER)].sum()
+    failed = counts[rows["cause"].to_numpy() != ""].sum()
     return float(failed / (arrived + failed)) if arrived + failed else math.nan
 
 
@@ -111,7 +113,7 @@ def failures(tables: Tables) -> Iterator[tuple[int, int, str, str, list[str]]]:
 
 def _in_flight(tables: Tables) -> Iterator[str]:
     """A sentence for each group of which many messages have neither arrived nor failed at some point."""
-    for group, rows in tables.balance.groupby("group"):
+    for group, rows in tables.balance.groupby("group") if is_pending(tables.balance).any() else ():
         waiting = rows["count"].where(is_pending(rows), 0).groupby(rows["point"]).sum()
         counts = rows.groupby("point")["count"].sum()
         shares = waiting / counts

@@ -98,6 +98,8 @@ def uses(rows: pd.DataFrame, spans: pd.DataFrame) -> dict[int, list[Use]]:
            the run has waited afterwards
     """
     found: dict[int, dict[tuple[str, str], Use]] = {int(point): {} for point in rows["point"].unique()}
+    keys = ["point", "kind", "role"]
+    rows = rows.assign(group=rows.groupby(keys).ngroup(), member=rows.groupby([*keys, "node"]).ngroup())
     for _, of_flow in spans.groupby("flow", sort=False):
         for point, use in _uses_in(rows, of_flow):
             both = found[point].get((use.kind, use.role), use), use
@@ -126,27 +128,27 @@ def _add_couchdb(found: dict[tuple[str, str], Use]) -> None:
 
 
 def _uses_in(rows: pd.DataFrame, spans: pd.DataFrame) -> Iterator[tuple[int, Use]]:
-    """@param spans one for each run at most"""
-    rows = rows.merge(spans, on=steady.RUN)
-    rows = rows.assign(weight=np.minimum(rows["time_s"], rows["end"]) - np.maximum(rows["begin_s"], rows["begin"]))
-    rows = rows[rows["weight"] > 0]
-    if rows.empty:
+    """@param rows with the numbers `group` and `member` @param spans one for each run at most"""
+    own = {name: column.to_numpy() for name, column in rows.merge(spans, on=steady.RUN).items()}
+    own["weight"] = np.minimum(own["time_s"], own["end"]) - np.maximum(own["begin_s"], own["begin"])
+    overlaps = own["weight"] > 0
+    own = {name: column[overlaps] for name, column in own.items()}
+    if not len(groups := own["group"]):
         return
-    stretch = (rows["time_s"] - rows["begin_s"]) / (np.minimum(rows["time_s"], rows["idle"]) - rows["begin_s"])
-    busy = np.minimum(rows["busy"] * stretch, 1.0)
-    # The last sample may be of an instant.
-    rows = rows.assign(time=busy * rows["weight"], peak=np.where(rows["time_s"] < rows["idle"], busy, 0.0))
-    keys = ["point", "kind", "role"]
-    nodes = rows.groupby([*keys, "node"], as_index=False)["time"].sum()
-    found = rows.groupby(keys).agg(time=("time", "sum"), peak=("peak", "max"))
-    for table, by, columns in ((nodes.rename(columns={"time": "own"}), "own", ["node", "own"]),
-                               (rows, "wait_s", ["queue", "wait_s"])):
-        found = found.join(table.sort_values(by, ascending=False, kind="stable").drop_duplicates(keys).set_index(
-            keys)[columns])
+    with np.errstate(all="ignore"):  # the last sample may be of an instant
+        stretch = (own["time_s"] - own["begin_s"]) / (np.minimum(own["time_s"], own["idle"]) - own["begin_s"])
+        busy = np.minimum(own["busy"] * stretch, 1.0)
+    times, peaks = pd.Series(busy * own["weight"]), np.where(own["time_s"] < own["idle"], busy, 0.0)
+    of_node = times.groupby(own["member"]).transform("sum").to_numpy()
+    firsts = np.unique(np.sort(groups), return_index=True)[1]
+    # The row of each group with the busiest node, with the highest peak, and with the longest wait.
+    tops = (np.lexsort((*order, groups))[firsts] for order in ((own["member"], -of_node), (-peaks,), (-own["wait_s"],)))
     lengths = (spans["end"] - spans["begin"]).groupby(spans["point"]).sum().to_dict()
-    for (point, kind, role), time, peak, node, own, queue, wait in found.itertuples(name=None):
+    for time, busiest, highest, longest in zip(times.groupby(groups).sum().tolist(), *tops):
+        point, kind, role, node = (own[name][busiest] for name in ("point", "kind", "role", "node"))
         mean = time / lengths[point]
-        yield int(point), Use(kind, role, node, mean, max(mean, peak), queue, wait, own < ONE_NODE * time)
+        yield int(point), Use(kind, role, node, mean, max(mean, float(peaks[highest])), own["queue"][longest],
+                              float(own["wait_s"][longest]), bool(of_node[busiest] < ONE_NODE * time))
 
 
 def fullest(found: Sequence[Use], family: str) -> Use | None:
