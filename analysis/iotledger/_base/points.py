@@ -112,6 +112,11 @@ def yaml_value(text: str) -> Any:
     return yaml.load(text, _Loader)
 
 
+def yaml_texts(text: str) -> Any:
+    """The same, with each single value as its text."""
+    return yaml.load(text, getattr(yaml, "CBaseLoader", yaml.BaseLoader))
+
+
 # PyYAML's loader in C, where it has one, is ten times faster.
 _Loader: Any = type("_Loader", (getattr(yaml, "CSafeLoader", yaml.SafeLoader),), {})
 _Loader.add_constructor("tag:yaml.org,2002:timestamp", _Loader.construct_yaml_str)

@@ -10,13 +10,12 @@ import copy
 import math
 import re
 from dataclasses import dataclass, replace
+from functools import cache
 from itertools import takewhile
 from typing import Any, Mapping, Sequence
 
-import yaml
-
 from .. import _core
-from .._base.points import QUANTITY, parse_quantity
+from .._base.points import QUANTITY, parse_quantity, yaml_texts
 from .._runs import key_places
 from .._runs.key_places import Place
 from .._runs.scenario import Scenario
@@ -46,7 +45,7 @@ COUNT_STRIDE = 2.0
 
 def tree_of(scenario: Scenario) -> dict[str, Any]:
     """A scenario with all defaults, each value as its text."""
-    tree: dict[str, Any] = yaml.load(scenario.to_yaml(), yaml.BaseLoader)
+    tree: dict[str, Any] = yaml_texts(scenario.to_yaml())
     return tree
 
 
@@ -109,7 +108,7 @@ class Key:
 
     @classmethod
     def _at(cls, place: Place, name: str) -> Key:
-        row = _row(place)
+        row = _row(place.key)
         kind, text = row.get("single") or row["type"], place.text or ""
         quantity = _parse_capacity(text) if CAPACITY.fullmatch(place.key) else parse_quantity(text)
         if quantity is None or kind not in (*BASES, "", "text"):
@@ -215,15 +214,16 @@ def _parse_capacity(text: str) -> tuple[float, str] | None:
     return float(match[1]) * factor, unit
 
 
-def _row(place: Place) -> Mapping[str, Any]:
-    """What the schema says of a place. It does not know the parameters of plug-ins and the options of rounds."""
+@cache
+def _row(key: str) -> Mapping[str, Any]:
+    """What the schema says of a key. It does not know the parameters of plug-ins and the options of rounds."""
     return next((row for row in _core.schema() if re.fullmatch(
-        re.escape(row["key"].replace("[]", "")).replace(r"\*", "[^.]+"), place.key)), {"type": "", "range": ""})
+        re.escape(row["key"].replace("[]", "")).replace(r"\*", "[^.]+"), key)), {"type": "", "range": ""})
 
 
 def _is_count(place: Place) -> bool:
     """Whether it is the number of nodes in a group."""
-    return place.steps[-1] == "count" and bool(_row(place).get("key", "").endswith(("[].count", "*.count")))
+    return place.steps[-1] == "count" and bool(_row(place.key).get("key", "").endswith(("[].count", "*.count")))
 
 
 def _scaled(found: list[Place], written: str) -> list[Place]:
@@ -235,7 +235,7 @@ def _scaled(found: list[Place], written: str) -> list[Place]:
     if "*" in written:
         return counts if counts and "parameters" not in written.lower() else found
     is_shared = len({(place.key, place.text) for place in found}) == 1
-    return found if counts == found and len({_row(place)["key"] for place in found}) == 1 and not is_shared else []
+    return found if counts == found and len({_row(place.key)["key"] for place in found}) == 1 and not is_shared else []
 
 
 def _pattern(found: Sequence[Place]) -> str:

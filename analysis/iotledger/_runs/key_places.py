@@ -15,6 +15,7 @@ from typing import Any, Collection, Iterator, NamedTuple, Sequence
 import yaml
 
 from .. import _core
+from .._base.points import yaml_texts
 
 MISNAMED = re.compile("expected (a known key|a scenario with a single group|a list of)")  # as `core.set` says it
 WORD = re.compile(r"[^.\[\]*\s]+")
@@ -138,7 +139,7 @@ def set_key(core: _core.Scenario, key: str, text: str, source: str) -> str:
             if key.startswith("sweep.") or not MISNAMED.search(str(refusal)):
                 raise
     resolved = core.to_yaml()
-    tree = yaml.load(resolved, yaml.BaseLoader)
+    tree = yaml_texts(resolved)
     tree.pop("sweep", None)
     try:
         targets = _targets(tree, key)
@@ -183,7 +184,7 @@ def _each_named(core: _core.Scenario, key: str) -> list[str]:
     section, star, field = key.partition(".*.")
     if not star or not any(row["key"].startswith(section + star) for row in _core.schema()):
         return []
-    named = yaml.load(core.to_yaml(), yaml.BaseLoader).get(section, {})
+    named = yaml_texts(core.to_yaml()).get(section, {})
     return [f"{section}.{name}.{field}" for name, own in named.items() if isinstance(own, dict)]
 
 
@@ -265,7 +266,7 @@ def _drop_followers(node: Any, other: Any) -> None:
 
 
 def _node_of(text: str) -> Any:
-    loader: Any = yaml.SafeLoader(text)
+    loader: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)(text)
     return loader.get_single_node()
 
 

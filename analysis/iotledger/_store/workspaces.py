@@ -17,7 +17,7 @@ import re
 from pathlib import Path
 from typing import Any, Iterable, Iterator
 
-import yaml
+from .._base.points import yaml_texts
 
 KEY = "workload.workspace"
 ORIGIN = ".origin.json"  # in a copied workspace; caliper-worker.js reads it
@@ -30,7 +30,7 @@ def find_files(workspace: Path, scenario_yamls: Iterable[str]) -> list[Path]:
     """The files that the rounds of these resolved scenarios use, sorted."""
     pending = list(_named(["package.json", "package-lock.json", "caliper.yaml"], [workspace]))
     for text in scenario_yamls:
-        for own in _rounds(yaml.load(text, getattr(yaml, "CBaseLoader", yaml.BaseLoader))):
+        for own in _rounds(yaml_texts(text)):
             for module in _named([own["module"]], [workspace]):
                 pending += [module, *(path for path in module.parent.iterdir() if path.suffix in SCRIPTS)]
             pending += _named(_strings(own.get("arguments", {})), [workspace, (workspace / own["module"]).parent])

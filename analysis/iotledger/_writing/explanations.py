@@ -9,6 +9,7 @@ import difflib
 import re
 import shlex
 import textwrap
+from functools import cache
 from typing import Any, Iterable, Iterator, NamedTuple
 
 from .._base.described import EVENTS, FAULT_TYPES, TABLES
@@ -39,7 +40,7 @@ def explain(asked: str) -> str:
     """
     if not asked:
         return _in_full(Topic("scenario", "file", "The sections and keys at the top of a scenario.", [], _members("")))
-    topics = list(_topics())
+    topics = _topics()
     words = _words(asked)
     own = keys.name_of(re.sub(r"\[.*?\]", "", asked).split("."))  # hosts.broker.cores is hosts.*.cores
     measured = [] if asked.endswith(".csv") else _measured(asked, topics)
@@ -126,7 +127,12 @@ def _hint(words: list[str], topics: list[Topic]) -> str:
     return "explain without a name lists the sections"
 
 
-def _topics() -> Iterator[Topic]:
+@cache
+def _topics() -> list[Topic]:
+    return list(_describe_all())
+
+
+def _describe_all() -> Iterator[Topic]:
     for name, own in keys.definitions().items():
         if not name.endswith(("[]", "*")):
             yield _key(name, own)

@@ -8,9 +8,8 @@ from __future__ import annotations
 from itertools import takewhile
 from typing import Any, Iterable, Mapping, Sequence
 
-import yaml
-
 from .. import _core
+from .._base.points import yaml_texts
 from .._base.text import noun
 
 Tree = Mapping[str, Any]  # of a resolved scenario, each value as its text
@@ -23,7 +22,7 @@ MOST_NAMES = 3  # of organizations in a cell
 
 def node_rows(scenario: _core.Scenario) -> list[tuple[str, ...]]:
     """A row for the nodes of a role that have all of HEAD in common. @param scenario without a sweep"""
-    tree = yaml.load(scenario.to_yaml(), getattr(yaml, "CBaseLoader", yaml.BaseLoader))
+    tree = yaml_texts(scenario.to_yaml())
     rows: list[tuple[str, ...]] = []
     for (role, domain, site, host, links, cell), first, last, count in _core.alike_nodes(scenario):
         is_range = _number(last) - _number(first) == count - 1
