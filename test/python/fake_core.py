@@ -77,10 +77,10 @@ class Scenario:
     def parse(text, path="text"):
         """Reads a text over the defaults."""
         given = yaml.safe_load(text) or {}
-        data = yaml.safe_load(yaml.safe_dump(DEFAULTS))
+        data = copy.deepcopy(DEFAULTS)
         if "fabric" in given:
             del data["keyVerification"]
-            data.update(yaml.safe_load(yaml.safe_dump(fake_ledger.DEFAULTS)))
+            data.update(copy.deepcopy(fake_ledger.DEFAULTS))
         scenario = Scenario({**data, "sweep": given.pop("sweep", {})}, str(path))
         scenario.written = {key for key, _ in flat(given)}
         for key, value in flat(given):
@@ -139,10 +139,10 @@ class Scenario:
 
     def at_point(self, values):
         """The scenario without its sweep, at the given values."""
-        copy = Scenario(yaml.safe_load(yaml.safe_dump(self.data)), self.where)
+        point = Scenario(copy.deepcopy(self.data), self.where)
         for key, value in values.items():
-            copy.put(self.where, key, yaml.safe_load(value))
-        return copy
+            point.put(self.where, key, yaml.safe_load(value))
+        return point
 
     def to_yaml(self):
         """All settings, sorted."""

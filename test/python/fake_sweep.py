@@ -61,12 +61,6 @@ def swept_once(fake, tmp_path_factory):
     return run_sweep(tmp_path_factory.mktemp("swept"), TWO_AXES)
 
 
-@pytest.fixture
-def quick(monkeypatch):
-    """Leaves out the summary, the report and the plots, which take most of a small sweep's time."""
-    monkeypatch.setattr("iotledger._results.report.build", lambda out, points, *_: Tables(out, points))
-
-
 def load(folder, text):
     """A fake scenario from a text."""
     path = Path(folder) / "scenario-in.yaml"

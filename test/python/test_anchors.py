@@ -8,10 +8,10 @@ import struct
 
 import iotledger as il
 import pytest
+from in_process import call
 from iotledger._find.limit_key import Key
 from iotledger._subjects import failures
 from test_doc import ROOT
-from test_own_code import command
 
 SENSORS = {"count": 4, "interval": "5s", "payload": "20B"}
 BASE = {"network.fidelity": "message", "crypto.execution": "modelled", "mqtt.qos": 1,
@@ -181,7 +181,7 @@ def test_one_key_scales_the_fleet_of_the_cold_chain():
 
 
 def test_only_the_site_that_is_cut_off_has_late_readings_and_shorter_battery_lives(tmp_path):
-    printed, said, code = command("run", FLEET.stem, "--set", "traffic.publishers[*].count=10", cwd=tmp_path)
+    printed, said, code = call("run", FLEET.stem, "--set", "traffic.publishers[*].count=10", cwd=tmp_path)
 
     assert code == 0 and "latency of anchors" in printed and "battery life" in printed, said
     result = il.Result(tmp_path / "results" / FLEET.stem)
@@ -192,7 +192,7 @@ def test_only_the_site_that_is_cut_off_has_late_readings_and_shorter_battery_liv
     assert lives[is_polish].median() < lives[~is_polish].min()
 
 
-def test_find_names_the_queue_of_a_subscriber_that_is_down_as_the_limit_of_the_fleet():
+def test_find_names_the_queue_of_a_subscriber_that_is_down_as_the_limit_of_the_fleet(quick):
     """Each sensor sends one reading in the outage, so the queue of 8 messages suffices for 8 sensors."""
     cut = scenario(ONE, traffic__publishers={"count": 8, "interval": "20s", "sleep": True}, traffic__duration="40s",
                    mqtt__maxQueuedMessages=8, workload__timeouts__commitStatus="100ms",

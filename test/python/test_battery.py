@@ -282,7 +282,7 @@ def test_find_gives_the_shortest_interval_that_lasts_five_years(sensors, tmp_pat
     assert len(found["trials"]) <= 5
 
 
-def test_find_says_when_the_idle_power_alone_is_too_much(sensors):
+def test_find_says_when_the_idle_power_alone_is_too_much(quick, sensors):
     limit = il.find(sensors(idle="1mW"), "publishers.interval", "battery life > 5 years")
 
     assert limit.value is None and len(limit.tries) <= 5
@@ -290,7 +290,7 @@ def test_find_says_when_the_idle_power_alone_is_too_much(sensors):
     assert "of which idle power" in limit.cause
 
 
-def test_find_gives_the_shortest_keep_alive(sensors):
+def test_find_gives_the_shortest_keep_alive(quick, sensors):
     limit = il.find(sensors({"mqtt.keepAlive": "20s"}), "keepAlive", f"battery life > {life(40):.0f} days")
 
     assert limit.beyond < 50 <= limit.value <= 52.5  # below half the interval, there are two pings in each
@@ -325,7 +325,7 @@ def test_an_upload_that_is_cut_short_names_the_timeout_and_the_loss(sensors):
     assert not result.events["detail"].str.contains("no answer").any()
 
 
-def test_find_says_when_the_life_comes_with_loss(sensors):
+def test_find_says_when_the_life_comes_with_loss(quick, sensors):
     limit = il.find(sensors(CUT_SHORT), "batch", "battery life > 1 day", tries=1)
 
     assert "comes with loss" in limit.text and "awakeTimeout" in limit.text
@@ -376,13 +376,13 @@ def test_spawn_explains_that_an_operation_needs_no_task(radio):
 
 @pytest.mark.parametrize("key, battery, joules", [("hosts.publisher.battery", "2.4Ah", 3.6 * 3.6),
                                                   ("capacity", "31kJ", 3600)])
-def test_find_sizes_a_battery(sensors, key, battery, joules):
+def test_find_sizes_a_battery(quick, sensors, key, battery, joules):
     limit = il.find(sensors(battery=battery), key, "battery life > 200 days")
 
     assert limit.beyond < JOULES * 200 / life(100) / joules < limit.value <= 1.05 * limit.beyond
 
 
-def test_run_and_find_name_the_nat(sensors):
+def test_run_and_find_name_the_nat(quick, sensors):
     scenario = sensors({"network.link.natTimeout": "50s", "mqtt.keepAlive": "60s", "traffic.publishers.count": 1})
     limit = il.find(scenario, "mqtt.keepAlive", "p95 latency < 5s", start="40s", tries=3)
 

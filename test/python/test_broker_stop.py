@@ -38,7 +38,7 @@ def kept_by_mosquitto(folder, number):
         return kept
 
 
-def test_60_of_60_messages_survive_a_stop_and_none_a_crash_as_in_mosquitto(tmp_path):
+def test_60_of_60_messages_survive_a_stop_and_none_a_crash_as_in_mosquitto(quick, tmp_path):
     real = [kept_by_mosquitto(tmp_path / number.name, number) for number in (signal.SIGKILL, signal.SIGTERM)]
 
     rows = il.sweep(SHIPPED, out=tmp_path / "out").telemetry

@@ -8,13 +8,13 @@ import json
 import os
 import shutil
 import subprocess
-import sys
 from pathlib import Path
 
 import iotledger as il
 import pandas as pd
 import pytest
 import yaml
+from in_process import call
 from test_real_chaincode import examples, needs_node  # noqa: F401
 
 pytestmark = pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js")
@@ -59,8 +59,8 @@ def run(folder, written, **options):
 
 
 def command(folder, *arguments):
-    return subprocess.run([sys.executable, "-m", "iotledger", *map(str, arguments)], cwd=folder, text=True,
-                          capture_output=True, check=False)
+    printed, said, code = call(*arguments, cwd=folder)
+    return subprocess.CompletedProcess(arguments, code, printed, said)
 
 
 def workers_in(folder):
@@ -300,7 +300,7 @@ def test_settings_come_from_memory_the_environment_and_caliper_yaml(tmp_path, mo
         assert [own[2] for own in run(tmp_path, written)[1]] == [[1], 5, "none", "blue"]
 
 
-def test_each_run_writes_into_a_workspace_of_its_own(tmp_path):
+def test_each_run_writes_into_a_workspace_of_its_own(quick, tmp_path):
     study = tmp_path / "study"
     for name in ("data", "logs"):
         (study / name).mkdir(parents=True)
@@ -367,7 +367,7 @@ def test_a_workspace_runs_with_one_command(tmp_path):
     assert stored["workload"]["network"]["channels"][0]["contracts"] == [{"id": "basic"}]
 
 
-def test_the_files_of_a_module_are_part_of_the_scenario(tmp_path):
+def test_the_files_of_a_module_are_part_of_the_scenario(quick, tmp_path):
     study = tmp_path / "study"
     (study / "node_modules").mkdir(parents=True)
     (study / "node_modules" / "greeting.js").write_text("module.exports = 'hello';")
@@ -393,7 +393,7 @@ def test_the_files_of_a_module_are_part_of_the_scenario(tmp_path):
     assert log_after(moved, "s.yaml")[0] == ['"two"', '"hello"']
 
 
-def test_a_sweep_runs_modules_at_each_point(tmp_path):
+def test_a_sweep_runs_modules_at_each_point(quick, tmp_path):
     written = scenario(tmp_path, rounds=[{"txNumber": 3}])
     swept = il.sweep({**written, "sweep": {"workload.workers": [1, 3]}}, out=tmp_path / "sweep")
     assert swept.caliper["Succ"].tolist() == [3, 3]

@@ -15,11 +15,11 @@ from pathlib import Path
 
 import iotledger as il
 import pytest
+from in_process import call
 from iotledger._find import limit_cost
 from iotledger._subjects import chaincode_times
 
 FAKE = Path(__file__).with_name("fake_chaincode.py")
-PROGRAM = [sys.executable, "-m", "iotledger"]
 
 
 @pytest.fixture(autouse=True)
@@ -45,20 +45,16 @@ def answers(scenario, *calls):
     found = []
 
     async def device(node):
-        for call in calls:
-            if isinstance(call, int):
-                await node.sleep(call)
+        for step in calls:
+            if isinstance(step, int):
+                await node.sleep(step)
                 continue
-            function, *arguments = call.split()
+            function, *arguments = step.split()
             done = await (node.submit if function[0] == "!" else node.evaluate)(function.lstrip("!"), *arguments)
             found.append(done.value if done else done.error)
 
     il.run(scenario, devices={"device": device})
     return found
-
-
-def command(folder, *arguments):
-    return subprocess.run([*PROGRAM, *arguments], cwd=folder, capture_output=True, text=True, timeout=120)
 
 
 def script(path, text):
@@ -189,9 +185,9 @@ def test_an_address_at_which_nothing_listens_ends_the_run():
 
 def test_the_command_prints_the_log_of_a_crashed_chaincode_and_keeps_it(tmp_path):
     (tmp_path / "s.yaml").write_text(json.dumps(load("crash")))
-    ended = command(tmp_path, "run", "s.yaml", "--out", "out")
+    _, said, code = call("run", "s.yaml", "--out", "out", cwd=tmp_path)
 
-    assert ended.returncode == 1 and "out of luck" in ended.stderr and "in crash: it has ended" in ended.stderr
+    assert code == 1 and "out of luck" in said and "in crash: it has ended" in said
     assert "out of luck" in (tmp_path / "out" / "0001" / "run1-stderr.txt").read_text()
 
 
@@ -329,7 +325,7 @@ def test_the_build_and_the_copy_have_the_same_sources_and_no_results(tmp_path):
             "package.json", "start.sh", *sources}
 
 
-def test_runs_warn_when_an_edit_makes_them_use_the_copy(tmp_path):
+def test_runs_warn_when_an_edit_makes_them_use_the_copy(quick, tmp_path):
     folder = package(tmp_path / "cc")
     script(folder / "start.sh", f'echo edited > "{folder}/notes.txt"; exec "{FAKE}" "$@"')
     out = tmp_path / "out"
@@ -342,13 +338,13 @@ def test_runs_warn_when_an_edit_makes_them_use_the_copy(tmp_path):
         il.Scenario.load(out / "scenario.yaml")
 
 
-def test_the_command_says_that_an_edit_has_replaced_the_runs(tmp_path):
+def test_the_command_says_that_an_edit_has_replaced_the_runs(quick, tmp_path):
     folder = package(tmp_path / "cc")
     (tmp_path / "s.yaml").write_text(json.dumps(load("any", chaincode=folder, organizations=1)))
     for text, is_said in (("first", False), ("second", True)):
         (folder / "a.js").write_text(text)
 
-        assert ("cc had changed" in command(tmp_path, "run", "s.yaml").stderr) == is_said
+        assert ("cc had changed" in call("run", "s.yaml", cwd=tmp_path)[1]) == is_said
 
 
 def test_find_expects_the_calls_of_a_real_chaincode_to_take_time():
@@ -361,7 +357,7 @@ def test_find_expects_the_calls_of_a_real_chaincode_to_take_time():
     assert calls == 4 and with_calls - without == pytest.approx(4 * limit_cost.CALL_SECONDS)
 
 
-def test_find_warns_of_an_edit_between_its_trials(tmp_path):
+def test_find_warns_of_an_edit_between_its_trials(quick, tmp_path):
     folder = package(tmp_path / "cc")
     script(folder / "start.sh", f'echo edited > "{folder}/notes.txt"; exec "{FAKE}" "$@"')
 
@@ -421,8 +417,8 @@ def test_a_sweep_builds_once_repeats_its_runs_after_an_edit_and_keeps_a_copy(tmp
 
     moved = shutil.move(out, tmp_path / "moved")
     shutil.rmtree(folder)
-    ended = command(tmp_path, "run", "moved/scenario.yaml", "--out", "again")
-    assert "Chaincode: CPU time per call" in ended.stdout, ended.stderr
+    printed, said, _ = call("run", "moved/scenario.yaml", "--out", "again", cwd=tmp_path)
+    assert "Chaincode: CPU time per call" in printed, said
     assert "Chaincode: CPU time per call" in (tmp_path / "again" / "report.html").read_text()
     for table in ("transactions.csv", "summary.csv"):
         assert (tmp_path / "again" / table).read_bytes() == (moved / table).read_bytes()

@@ -19,7 +19,7 @@ import fake_ledger
 import pandas
 import pytest
 from fake_sweep import ANALYSIS, HERE, RUN_POINT, TWO_AXES, digests, fake  # noqa: F401
-from fake_sweep import make_older, quick, stamps  # noqa: F401
+from fake_sweep import make_older, stamps
 from iotledger import cli
 from iotledger._base.points import Point
 from iotledger._bench import bench, bench_answer, bench_ledger, bench_scale
@@ -127,7 +127,7 @@ def test_what_runs_warn_of_is_said_once_after_them(quick, scenario, capfd):
     assert capfd.readouterr().err.splitlines()[-1] == "warning: faults: no crash at 9s"
 
 
-def test_a_node_that_is_not_there_is_not_recorded_in_silence(scenario, capfd):
+def test_a_node_that_is_not_there_is_not_recorded_in_silence(quick, scenario, capfd):
     assert call("run", scenario, "--set", "sweep={}", "--pcap-nodes", "broker,device9") == 0
     assert ("warning: --pcap-nodes: no node with packets is called device9, so nothing is recorded for that name"
             in capfd.readouterr().err)
@@ -368,13 +368,14 @@ def is_running(process):
 
 @pytest.mark.parametrize("signal_number, patience", [
     (signal.SIGKILL, 0), (signal.SIGKILL, 1), (signal.SIGTERM, 1), (signal.SIGHUP, 1)])
-def test_workers_end_with_their_parent(scenario, tmp_path, signal_number, patience):
+def test_workers_end_with_their_parent(quick, scenario, tmp_path, monkeypatch, signal_number, patience):
     command = [sys.executable, "-c", PROGRAM, "run", scenario, "--jobs", "2", "--out",
                tmp_path / "out", "--set", "test.sleep=600", "--set", "sweep={repetitions: 2}"]
     environment = {**os.environ, "PYTHONPATH": os.pathsep.join([HERE, ANALYSIS])}
     process = subprocess.Popen(command, env=environment, stderr=subprocess.DEVNULL)
     while len(workers := descendants(process.pid)) < (3 if patience else 1):
         assert process.poll() is None
+        time.sleep(0.001)
     time.sleep(patience)  # without any, they are not yet ready to run
     process.send_signal(signal_number)
     process.wait(timeout=60)
@@ -382,8 +383,8 @@ def test_workers_end_with_their_parent(scenario, tmp_path, signal_number, patien
     while any(is_running(worker) for worker in workers):
         assert time.monotonic() < deadline
         time.sleep(0.05)
-    ended = subprocess.run(command, env={**environment, "FAKE_AWAKE": "1"}, check=False)
-    assert ended.returncode == 0
+    monkeypatch.setenv("FAKE_AWAKE", "1")
+    assert call(*command[3:]) == 0
     assert not list((tmp_path / "out").glob("*/.*"))
 
 

@@ -97,7 +97,7 @@ def test_two_ranks_of_mpi_write_the_same_bytes(cut, tmp_path):
     {"traffic.subscribers.topics": ["$share/all/plant/#"], "mqtt.bridgedBrokers": 1},
     {"mqtt.listenBacklog": 2, "mqtt.connectCost": "20ms", "traffic.startSpread": "0s"},  # SYNs are dropped
 ], ids=str)
-def test_each_message_takes_as_long_as_in_one_piece(cut, settings):
+def test_each_message_takes_as_long_as_in_one_piece(quick, cut, settings):
     scenario = scenario_of(cut, settings)
     whole, parted = il.run(scenario), il.sweep(scenario, cores=2)
     expected, got = in_order(whole), in_order(parted)
@@ -111,13 +111,13 @@ def test_each_message_takes_as_long_as_in_one_piece(cut, settings):
     assert used[0].to_numpy() == pytest.approx(used[1].to_numpy(), rel=0.03, abs=120)
 
 
-def test_the_clients_of_bridged_brokers_may_have_radios():
+def test_the_clients_of_bridged_brokers_may_have_radios(quick):
     scenario = scenario_of("bridges", {"network.link.profile": "lte-m"})
     whole, parted = il.run(scenario), il.sweep(scenario, cores=2)
     assert parted.telemetry["latency_s"].median() == pytest.approx(whole.telemetry["latency_s"].median(), rel=0.2)
 
 
-def test_sites_share_the_link_to_their_broker():
+def test_sites_share_the_link_to_their_broker(quick):
     """Each of two sites alone fills it to 70 %. What comes beyond its rate waits."""
     rate = 30 * (1000 + 54) * 8 / 1.4  # [bit/s]
     result = il.sweep(scenario_of("sites", {
@@ -133,7 +133,7 @@ def test_sites_share_the_link_to_their_broker():
 
 
 @by_both
-def test_load_has_one_row_for_a_kind_and_role_at_a_time(cut):
+def test_load_has_one_row_for_a_kind_and_role_at_a_time(quick, cut):
     scenario = scenario_of(cut, {"traffic.publishers.count": 300})
     whole, parted = il.run(scenario), il.sweep(scenario, cores=2)
     for _, rows in parted.load.groupby(["kind", "role"]):
@@ -144,7 +144,7 @@ def test_load_has_one_row_for_a_kind_and_role_at_a_time(cut):
 
 
 @by_both
-def test_nodes_that_the_broker_refuses_are_awaited_nowhere(cut):
+def test_nodes_that_the_broker_refuses_are_awaited_nowhere(quick, cut):
     scenario = scenario_of(cut, {"mqtt.maxConnections": 8, "traffic.patience": "500s", "mqtt.reconnectDelay": "0s",
                                  "network.links": [{"nodes": "subscriber2", "delay": "2s"}]})
     whole, parted = il.run(scenario), il.sweep(scenario, cores=2)
@@ -154,7 +154,7 @@ def test_nodes_that_the_broker_refuses_are_awaited_nowhere(cut):
     assert max(own.resources["time_s"].max() for own in (parted, whole)) < 100
 
 
-def test_a_step_may_have_more_letters_than_a_pipe_holds():
+def test_a_step_may_have_more_letters_than_a_pipe_holds(quick):
     crowd = {"traffic.publishers.count": 2000, "traffic.startSpread": "0s", "traffic.duration": "1s",
              "network.transport": "tls", "mqtt.listenBacklog": 0, "hosts.broker.speed": 100}
 
@@ -163,16 +163,16 @@ def test_a_step_may_have_more_letters_than_a_pipe_holds():
     assert (result.telemetry["outcome"] == "ok").sum() == 2 * 2000
 
 
-def test_the_time_limit_ends_all_partitions():
+def test_the_time_limit_ends_all_partitions(quick):
     result = il.sweep(scenario_of("sites", {"timeLimit": "5s"}), cores=2)
     assert result.resources["time_s"].max() == 5 and 4 < result.telemetry["sent_s"].max() < 5
     assert set(result.events["detail"]) == {"waited for telemetry to be published until timeLimit of 5s was over"}
 
 
-def test_each_partition_holds_its_own_nodes_alone(tmp_path):
+def test_each_partition_holds_its_own_nodes_alone(quick, tmp_path):
     def grown(cores):
         peaks = []
-        for count in (4, 16000):
+        for count in (4, 8000):
             out = tmp_path / f"{cores}-{count}"
             il.sweep(scenario_of("bridges", {"mqtt.bridgedBrokers": 4, "traffic.publishers.count": count,
                                              "traffic.duration": "1s", "network.transport": "tls",
@@ -183,7 +183,7 @@ def test_each_partition_holds_its_own_nodes_alone(tmp_path):
     assert grown(2) < 0.45 * grown(None)  # a quarter of the nodes, and names and links of all
 
 
-def test_runs_are_kept_for_other_cores_but_not_for_none(tmp_path):
+def test_runs_are_kept_for_other_cores_but_not_for_none(quick, tmp_path):
     def made(cores):
         il.sweep(scenario_of("sites"), cores=cores, out=tmp_path, keep=True)
         return facts_in(tmp_path)

@@ -178,7 +178,7 @@ def test_a_script_degrades_as_the_scenario_does():
     assert result.telemetry.equals(expected.telemetry) and result.events.equals(expected.events)
 
 
-def test_the_delay_can_be_swept():
+def test_the_delay_can_be_swept(quick):
     swept = scenario("message").set("sweep", {"faults": [[degrade("field", delay=d)] for d in ("100ms", "200ms")]})
 
     assert list(il.sweep(swept, jobs=1).telemetry.groupby("point")["latency_s"].max()) == pytest.approx(

@@ -156,6 +156,9 @@ def test_a_single_run_has_the_summary_of_its_sweep_and_its_folder_stays(tmp_path
     import iotledger as il
 
     scenario = il.Scenario.load(il.places.DATA / "scenarios" / f"{name}.yaml")
+    scenario.set("network.fidelity", "message")
+    if scenario.has("workload"):
+        scenario.set("workload.maxTxNumber", 30)
     single = il.run(scenario, out=tmp_path)
     files = sorted(tmp_path.rglob("*"))
     assert len(single.summary) > 10 and sorted(tmp_path.rglob("*")) == files

@@ -19,6 +19,7 @@ ROOT = Path(__file__).resolve().parents[2]
 PAGES = [ROOT / "README.md", ROOT / "scenarios" / "README.md", *sorted((ROOT / "doc").glob("*.rst"))]
 OF_THE_SCRIPT = {"setup", "build", "install", "package", "test", "help", "--version"}  # Python does not parse these
 NOT_HERE = r"(profile|costs)=\S+\.yaml$|format=parquet$"  # needs the reader's own profile, or an optional program
+PARSER = cli.make_parser()
 LAUNCHER = r"(?:(?:mpiexec|taskset|time) [^\n]*?)?"
 
 
@@ -33,7 +34,7 @@ def commands_in(text):
 
 def mistakes_in(arguments):
     """What `check` says of a command's scenario, overrides and condition. None if the reader writes the scenario."""
-    options = cli.make_parser().parse_args(arguments)
+    options = PARSER.parse_args(arguments)
     name = str(getattr(options, "scenario", ""))
     if not (Path(name).is_file() or Path("scenarios", f"{name}.yaml").is_file()):
         return None

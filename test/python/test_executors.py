@@ -15,7 +15,7 @@ import time
 from dataclasses import replace
 
 import pytest
-from fake_sweep import HERE, RUN_POINT, TWO_AXES, digests, fake, load, quick  # noqa: F401
+from fake_sweep import HERE, RUN_POINT, TWO_AXES, digests, fake, load  # noqa: F401
 from fake_sweep import run_sweep, stamps, swept_once  # noqa: F401
 from iotledger._runs import executors, sweeps
 from iotledger._runs.workers import run_in_process
@@ -164,13 +164,15 @@ def test_a_scheduler_that_is_no_use_is_named_before_anything_changes(tmp_path):
     with socket.create_server(("127.0.0.1", 0)) as server:
         free = server.getsockname()[1]
     lonely = Cluster(tmp_path)
+    impatient = "from iotledger._runs import executors; executors.CONNECT_SECONDS = 0.2; "
     try:
         for executor, said in ((f"dask://127.0.0.1:{free}", f"expected a Dask scheduler at 127.0.0.1:{free}, but"),
                                (lonely.executor, "expected workers at the Dask scheduler"),
                                ("mpi", "expected several processes, as 'mpiexec -n 3"),
                                ("127.0.0.1", "expected dask://HOST:PORT or mpi, got '127.0.0.1'")):
-            ended = subprocess.run([sys.executable, *command(tmp_path, "--executor", executor)], cwd=tmp_path,
-                                   capture_output=True, text=True, check=False)
+            flag, program, *arguments = command(tmp_path, "--executor", executor)
+            ended = subprocess.run([sys.executable, flag, impatient * said.endswith("but") + program, *arguments],
+                                   cwd=tmp_path, capture_output=True, text=True, check=False)
             assert ended.returncode == 2
             assert said in ended.stderr and len(ended.stderr.splitlines()) == 1
             assert not (tmp_path / "out").exists()

@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The simulator compared with a real Fabric 3.1.4: a quick part of `reproduce validation`."""
 
+import functools
 import io
 
 import iotledger as il
@@ -13,14 +14,19 @@ from iotledger.reproduce import fabric_3, fabric_3_faults, fabric_3_runs
 HEADER = "run,ordering,orderers,BatchTimeout,MaxMessageCount,load,in_flight,n,tx_per_block\n"
 
 
+@functools.cache
+def shipped():
+    return fabric_3_runs.read_experiments()
+
+
 def compare(out, *names):
-    experiments = [own for own in fabric_3_runs.read_experiments() if own.name in names]
+    experiments = [own for own in shipped() if own.name in names]
     assert len(experiments) == len(names)
     return {(row.source, row.item): row for row in fabric_3.compare(experiments, out, 1, repetitions=1)}
 
 
 def test_repeats_of_a_run_have_the_same_settings():
-    experiments = {own.name: own for own in fabric_3_runs.read_experiments()}
+    experiments = {own.name: own for own in shipped()}
 
     assert [run["run"] for run in experiments["raft4-k100"].runs] == ["raft4-k100", "raft4-r2-k100"]
     assert len(experiments["alt-bft4-full10"].runs) == 4

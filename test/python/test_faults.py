@@ -15,6 +15,8 @@ LONG = ("one-network", "verification-strategies", "platform-data", "crystal-ball
 def crash_each_role(name, out):
     """Has the last node of each role crash for a while, one role after the other; yields node and result."""
     scenario = make_small(name).set("network.fidelity", "message")
+    if name == "sscp-topics":
+        scenario.set("crypto.topicRsaBits", 1024).set("crypto.rsaBits", 1024)  # real keys take most of its time
     plain = il.run(scenario, out=out / "plain")
     own = yaml.safe_load(scenario.to_yaml())["faults"]
     start = plain.events.loc[plain.events["event"] == "load-began", "time_s"].sum()

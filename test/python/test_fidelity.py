@@ -59,7 +59,7 @@ def test_what_is_no_packet_cannot_be_recorded(fidelity, traces, tmp_path, capsys
 
 @pytest.mark.parametrize("arguments, is_told", [
     ([], True), (["--set", "network.fidelity=message"], False), (["--pcap"], False)])
-def test_before_a_long_run_by_packets_stands_the_faster_way(arguments, is_told, tmp_path, capsys, monkeypatch):
+def test_before_a_long_run_by_packets_stands_the_faster_way(quick, arguments, is_told, tmp_path, capsys, monkeypatch):
     monkeypatch.setattr(progress, "LONG_SECONDS", 0.0)
     assert cli.main(["run", str(SCENARIOS / "quickstart.yaml"), "--out", str(tmp_path), "--set", "sweep={}",
                      *arguments]) == 0

@@ -8,8 +8,9 @@ import textwrap
 
 import iotledger as il
 import pytest
+from in_process import call
 from test_doc import ROOT, load
-from test_own_code import command, python
+from test_own_code import python
 
 PROGRAMS = sorted((ROOT / "examples" / "gallery").glob("[a-z]*.*"))
 
@@ -24,7 +25,7 @@ def blocks_in(page, language):
 def test_a_program_of_the_gallery_prints_what_the_page_says_and_draws(program, tmp_path, monkeypatch):
     monkeypatch.setenv("PYTHONPATH", str(ROOT / "analysis"))
     if program.stem == "read_elsewhere":
-        command("run", "quickstart", cwd=tmp_path)
+        call("run", "quickstart", cwd=tmp_path)
 
     printed = load("gallery").run(program, str(tmp_path))
 
@@ -38,7 +39,7 @@ def test_the_first_scenario_of_the_page_on_own_parts_runs(tmp_path):
     (tmp_path / "plant.py").write_text(blocks_in("own-parts.rst", "python")[0])
     (tmp_path / "plant.yaml").write_text(blocks_in("own-parts.rst", "yaml")[0])
 
-    said = command("run", "plant.yaml", "--set", "network.fidelity=message", cwd=tmp_path)
+    said = call("run", "plant.yaml", "--set", "network.fidelity=message", cwd=tmp_path)
 
     assert said[2] == 0, said
     rows = il.Result(tmp_path / "results" / "plant").devices

@@ -36,7 +36,7 @@ CUT_OFF = {"timeLimit": "30s", "network": {"fidelity": "message", "link": {"rate
            "traffic": {"duration": "30s", "publishers": {"interval": "100ms", "payload": "1KB"}}}
 
 
-def test_a_link_has_to_carry_what_is_published():
+def test_a_link_has_to_carry_what_is_published(quick):
     limit = il.find(devices(), RATE, LOSS, start="20kbps")
 
     assert limit.value == pytest.approx(NEEDED, rel=0.06) and limit.kind == "link", limit.tries.to_string()
@@ -49,11 +49,11 @@ def test_a_link_has_to_carry_what_is_published():
     (CUT_OFF, "network.link.rate", "758bps"), (CUT_OFF, "network.link.rate", "10bps")],
     ids=["one-arrives", "few-messages", "burst", "no-subscriber", "no-subscriber-qos-0", "time-limit", "no-connection"])
 @pytest.mark.filterwarnings("ignore:.*timeLimit")
-def test_a_value_fails_if_the_run_ends_before_its_messages_arrive(scenario, key, start):
+def test_a_value_fails_if_the_run_ends_before_its_messages_arrive(quick, scenario, key, start):
     assert il.find(scenario, key, LOSS, start=start, tries=1).value is None
 
 
-def test_messages_on_a_long_way_are_no_backlog():
+def test_messages_on_a_long_way_are_no_backlog(quick):
     scenario = devices()
     scenario["network"]["links"] = [{"nodes": "reader1", "rate": "1Mbps", "delay": "400ms"}]
 
@@ -86,7 +86,7 @@ ALARMS = {"network.fidelity": "message", "mqtt.maxPacketSize": "1KB", "traffic":
     {"count": 20, "interval": "1s"}, {"topic": "alarms", "interval": "10s", "payload": "500B"}]}}
 
 
-def test_the_loss_is_that_of_each_group_of_publishers():
+def test_the_loss_is_that_of_each_group_of_publishers(quick):
     """The alarms are 0.5 % of all messages, and the broker refuses each whose packet exceeds 1,024 B."""
     limit = il.find(ALARMS, "traffic.publishers[1].payload", LOSS, start="2KB", tries=1)
 
@@ -110,13 +110,13 @@ OUTAGE = {"network.fidelity": "message", "mqtt": {"bridgedBrokers": 2, "maxQueue
     (OUTAGE, "publishers.count", 10, "queue", "queue for broker2, which overflows (mqtt.maxQueuedMessages)"),
     ({**OUTAGE, "mqtt": {}, "faults": [{"type": "crash", "node": "publisher1", "at": "20s"}]}, "publishers.count", 10,
      "failure", "publisher down")], ids=["queue", "load", "crash"])
-def test_the_cause_of_a_loss_is_that_of_the_balance(scenario, key, start, kind, words):
+def test_the_cause_of_a_loss_is_that_of_the_balance(quick, scenario, key, start, kind, words):
     limit = il.find(scenario, key, LOSS, start=start, tries=1)
 
     assert limit.kind == kind and words in limit.cause, limit.cause
 
 
-def test_a_queue_that_overflows_gets_no_estimate():
+def test_a_queue_that_overflows_gets_no_estimate(quick):
     limit = il.find(OUTAGE, "publishers.count", LOSS, start=1, tries=3)
 
     assert limit.value and "overflows" in limit.cause and limit.raised is None, limit
@@ -132,7 +132,7 @@ async def late_burst(node):
     await node.sleep(100)
 
 
-def test_a_message_in_flight_is_at_least_as_late_as_it_is_old():
+def test_a_message_in_flight_is_at_least_as_late_as_it_is_old(quick):
     """At 8 kbps, three quarters of all messages have been on their way for 11 s when the run ends."""
     scenario = devices()
     scenario["devices"]["sensor"] = {"program": late_burst}
@@ -142,7 +142,7 @@ def test_a_message_in_flight_is_at_least_as_late_as_it_is_old():
     assert limit.value is None and limit.tries["p95_latency_s"][0] == pytest.approx(11, abs=1)
 
 
-def test_the_loss_of_an_entry_counts_if_only_a_program_subscribes():
+def test_the_loss_of_an_entry_counts_if_only_a_program_subscribes(quick):
     traffic = {**ALARMS["traffic"], "subscribers": {"topics": ["telemetry/#"]}}
     traffic["publishers"] = [traffic["publishers"][0], {**traffic["publishers"][1], "topic": "r"}]
     scenario = {**ALARMS, "traffic": traffic, "devices": {"duration": "25s", "reader": {"program": reader}}}

@@ -14,6 +14,8 @@ from iotledger._results import conditions
 from iotledger._find.limit_key import Key
 from test_limits import COUNT, WORK, ledger, plant
 
+pytestmark = pytest.mark.usefixtures("quick")
+
 SENSORS = {"count": 200, "topic": "plant/{node}", "payload": "500B", "interval": "1s"}
 INTERVAL = "traffic.publishers.interval"
 

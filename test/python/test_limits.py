@@ -8,11 +8,14 @@ import random
 
 import iotledger as il
 import pytest
+from in_process import call
 from iotledger._find import limit_search
 from iotledger._results import conditions
 from iotledger._find.limit_key import Key
 from test_doc import ROOT
 from test_own_code import command
+
+pytestmark = pytest.mark.usefixtures("quick")
 
 COUNT = "traffic.publishers.count"
 WORK = 0.005  # [s] of the broker for a message: with a message a second it is full at 200 publishers
@@ -211,7 +214,7 @@ def test_the_command_says_the_limit_writes_its_tries_and_keeps_them(folder):
     printed, _, code = command(*arguments, cwd=folder)
     out = folder / "results" / "plant-limit"
     table, made = (out / "limit.csv").read_text(), {path: path.stat().st_mtime_ns for path in out.glob("**/run1/*.csv")}
-    again, _, _ = command(*arguments, "--jobs", "1", cwd=folder)
+    again, _, _ = call(*arguments, "--jobs", "1", cwd=folder)
 
     assert code == 0 and "\nbottleneck: the CPU of broker" in printed
     assert table.startswith(f"try,{COUNT},holds,p95_latency_s,growth,fullest_core,core_busy")
@@ -222,7 +225,7 @@ def test_the_command_says_the_limit_writes_its_tries_and_keeps_them(folder):
 
 
 def test_a_condition_that_never_holds_is_a_failure(folder):
-    printed, _, code = command("find", "plant.yaml", COUNT, "--while", "p95 latency < 1ms", cwd=folder)
+    printed, _, code = call("find", "plant.yaml", COUNT, "--while", "p95 latency < 1ms", cwd=folder)
 
     assert code == 1 and f"is not met by any {COUNT} from 1 to 10" in printed
 
@@ -239,7 +242,7 @@ def test_a_condition_that_never_holds_is_a_failure(folder):
     (COUNT, "peer cpu < 80%", "got 'peer'"),
     (COUNT, "p95 latncy < 1s", "latency, loss")])
 def test_bad_input_is_one_line(folder, key, condition, words):
-    _, said, code = command("find", "plant.yaml", key, "--while", condition, cwd=folder)
+    _, said, code = call("find", "plant.yaml", key, "--while", condition, cwd=folder)
 
     assert code == 2 and said.count("\n") == 1 and words in said, said
 

@@ -6,10 +6,10 @@
 import iotledger as il
 import pandas as pd
 import pytest
+from in_process import call
 from iotledger._subjects.tables import Tables
 from iotledger._subjects import load
 from random_scenarios.results import find_faults
-from test_own_code import command
 
 FIDELITIES = pytest.mark.parametrize("fidelity", ["packet", "message"])
 
@@ -68,7 +68,7 @@ def test_terminal_and_report_name_the_bottleneck_of_each_point(tmp_path):
     (tmp_path / "plant.yaml").write_text(il.Scenario.of(plant(name="plant", **{
         "network.fidelity": "message", "sweep": {"traffic.publishers.count": [20, 220]}})).to_yaml())
 
-    printed, _, _ = command("run", "plant.yaml", cwd=tmp_path)
+    printed, _, _ = call("run", "plant.yaml", cwd=tmp_path)
 
     assert printed.count("bottleneck:") == 1 and "the CPU of broker is busy" in printed
     assert "with 220 publishers" in printed

@@ -16,6 +16,7 @@ from pathlib import Path
 
 import iotledger as il
 import pytest
+from in_process import call
 
 PLANT = """\
 import helpers
@@ -79,7 +80,7 @@ def test_each_run_reads_the_modules_anew_and_keeps_them(folder):
     assert not {"plant", "helpers"} & sys.modules.keys() and str(folder) not in sys.path
 
 
-def test_a_sweep_keeps_its_runs_until_a_module_changes(folder, recwarn):
+def test_a_sweep_keeps_its_runs_until_a_module_changes(quick, folder, recwarn):
     def sweep():
         result = il.sweep(folder / "plant.yaml", {"devices.meter.parameters.period": ["1s", "2s"]}, out=folder / "out")
         return result.devices, made(folder / "out")
@@ -95,14 +96,14 @@ def test_a_sweep_keeps_its_runs_until_a_module_changes(folder, recwarn):
     assert not [warning for warning in recwarn if "another build" in str(warning.message)]
 
 
-def test_keep_does_not_keep_runs_of_other_code(folder):
+def test_keep_does_not_keep_runs_of_other_code(quick, folder):
     il.sweep(folder / "plant.yaml", out=folder / "out")
     edit(folder / "helpers.py", "1", "2")
 
     assert set(il.sweep(folder / "plant.yaml", out=folder / "out", keep=True).devices["reading"]) == {2}
 
 
-def test_the_same_seed_gives_the_same_files_in_other_processes(folder):
+def test_the_same_seed_gives_the_same_files_in_other_processes(quick, folder):
     tables = [il.sweep(folder / "plant.yaml").devices for _ in range(3)]  # a set of texts has its order, too
 
     assert tables[0].equals(tables[1]) and tables[0].equals(tables[2])
@@ -175,7 +176,7 @@ def test_a_module_of_a_package_imports_its_neighbours(folder):
 ])
 def test_a_part_that_is_not_there_is_bad_input(folder, old, new, words):
     (folder / "plant.yaml").write_text(SCENARIO.replace(old, new))
-    _, complaint, code = command("run", "plant.yaml", cwd=folder)
+    _, complaint, code = call("run", "plant.yaml", cwd=folder)
 
     assert complaint.startswith(f"plant.yaml:3: devices.meter.program: {words}")
     assert (code, complaint.count("\n"), (folder / "results").exists()) == (2, 1, False)
@@ -183,7 +184,7 @@ def test_a_part_that_is_not_there_is_bad_input(folder, old, new, words):
 
 def test_a_module_that_does_not_compile_shows_its_line(folder):
     (folder / "helpers.py").write_text("READING = = 1\n")
-    _, complaint, code = command("run", "plant.yaml", cwd=folder)
+    _, complaint, code = call("run", "plant.yaml", cwd=folder)
 
     assert code == 2 and 'helpers.py", line 1' in complaint and "SyntaxError" in complaint
 
@@ -198,7 +199,7 @@ def test_the_command_shows_a_workers_traceback_once_and_what_was_printed(folder)
     assert lines[first + 1].endswith('plant.py", line 11, in meter')
     assert lines[first + 3] == "ValueError: no reading" and lines[first + 4].startswith("in meter")
     (folder / "plant.py").write_text(PLANT + "    print('done', node.name)\n")
-    assert "  done meter1\n" in command("run", "plant.yaml", cwd=folder)[0]
+    assert "  done meter1\n" in call("run", "plant.yaml", cwd=folder)[0]
 
 
 def test_a_sweep_raises_with_the_traceback_of_a_scripts_function():
@@ -233,6 +234,13 @@ def gaps():
 LEDGER = {"label": "a", "operation": "CreateAsset", "txNumber": 2, "rateControl": {"type": fail}}
 
 
+@pytest.fixture(scope="module")
+def undisturbed():
+    """A scenario, and its operations."""
+    plain = {"keyVerification": {"devices": 3, "rounds": 2}}
+    return plain, il.run(plain).operations
+
+
 @pytest.mark.parametrize("sections, place", [
     ({"devices": {"meter": {"program": fail_later}}}, "in meter1, at "),
     ({"devices": {"meter": {"program": submit}}, "fabric": {"chaincode": fail}}, "in the chaincode of peer"),
@@ -243,9 +251,8 @@ LEDGER = {"label": "a", "operation": "CreateAsset", "txNumber": 2, "rateControl"
     ({"fabric": {}, "workload": {"rounds": [LEDGER]}}, "in the rate controller in round 1 of worker1, at "),
     ({"traffic": {"publishers": {"count": 1}}, "faultSchedule": fail_later}, "in the fault schedule, at 5 s"),
 ])
-def test_an_exception_ends_the_run_with_its_traceback_and_the_next_run_is_right(sections, place, tmp_path):
-    plain = {"keyVerification": {"devices": 3, "rounds": 2}}
-    before = il.run(plain).operations
+def test_an_exception_ends_the_run_with_its_traceback_and_the_next_run_is_right(sections, place, undisturbed, tmp_path):
+    plain, before = undisturbed
 
     with pytest.raises(RuntimeError, match="^mine") as raised:
         il.run({"network": {"fidelity": "message"}, **sections}, out=tmp_path)
@@ -344,7 +351,7 @@ def test_an_interrupt_ends_a_run_that_would_last(scenario, how, tmp_path):
         """), cwd=tmp_path, stdin=subprocess.PIPE, preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL))
     try:
         assert process.stdout.readline() == "runs\n"
-        time.sleep(2)
+        time.sleep(0.5)
         if how == "Ctrl-C":
             process.send_signal(signal.SIGINT)
         said, complaint = process.communicate("" if how == "Ctrl-C" else "stop\n", timeout=120)

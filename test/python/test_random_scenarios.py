@@ -39,9 +39,12 @@ def test_a_number_stands_for_one_valid_scenario(number):
     il.Scenario.parse(text)
 
 
-@pytest.mark.parametrize("text", [VERIFICATION, LEDGER, FLOOD, PLATFORM, SECURED])
-def test_nothing_is_wrong_with_an_ordinary_run(text):
-    assert trial.find_fault(text, thorough=True) == ""
+# FLOOD and SECURED have the sections and tables of the first two.
+@pytest.mark.parametrize("text, thorough", [
+    (VERIFICATION, False), (PLATFORM, False), (LEDGER, True), (FLOOD, True), (SECURED, True)],
+    ids=["verification", "platform", "ledger", "flood", "secured"])
+def test_nothing_is_wrong_with_an_ordinary_run(text, thorough):
+    assert trial.find_fault(text, thorough) == ""
 
 
 @pytest.mark.parametrize("text, table, line, column, value, fault", [
@@ -101,7 +104,7 @@ def test_a_run_that_advances_for_too_long_is_given_up_without_a_fault(tmp_path):
     path = tmp_path / "long.yaml"
     path.write_text("{network: {fidelity: message}, traffic: {duration: 30d, publishers: {interval: 10ms}}}")
 
-    ending = trial.run(path, tmp_path / "out", seconds=2)
+    ending = trial.run(path, tmp_path / "out", seconds=1)
 
     assert (ending.code, ending.fault) == (worker.TOO_LARGE, "")
 

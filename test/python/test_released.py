@@ -15,8 +15,7 @@ from pathlib import Path
 import iotledger as il
 import pandas
 import pytest
-from iotledger import cli, report, sweeps
-from iotledger.tables import Tables
+from iotledger import cli, sweeps
 
 RELEASED = Path(__file__).resolve().parents[1] / "released"
 RELEASES = sorted(path.parent.name for path in RELEASED.glob("*/stored.tar.xz"))
@@ -30,12 +29,6 @@ def stored(request, tmp_path):
         archive.extractall(tmp_path)
     shutil.copy(RELEASED / request.param / "sweep.yaml", tmp_path)
     return tmp_path
-
-
-@pytest.fixture
-def quick(monkeypatch):
-    """Leaves out the summary, the report and the plots, which take most of the time."""
-    monkeypatch.setattr(report, "build", lambda out, points, *_: Tables(out, points))
 
 
 def tables_in(folder):

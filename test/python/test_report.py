@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pandas
 import pytest
-from fake_sweep import build_report, digests, fake, quick, run_sweep, swept_once  # noqa: F401
+from fake_sweep import build_report, digests, fake, run_sweep, swept_once  # noqa: F401
 from fake_sweep import tables_of
 from iotledger._base import points
 from iotledger._base.text import with_prefix

@@ -57,7 +57,7 @@ def test_find_refuses_the_rate_of_a_cell():
         il.find(in_cell({"rate": "6Mbps"}), "wifi.hall.rate", "p95 latency < 5ms")
 
 
-def test_find_warns_of_the_burst_allowance():
+def test_find_warns_of_the_burst_allowance(quick):
     limit = il.find(load({"deliveries": 10}, 2, "200ms", "10s"), "traffic.publishers.count", "loss < 20%")
 
     assert "caveat: the burst allowance" in limit.text

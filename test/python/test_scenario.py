@@ -5,6 +5,7 @@
 
 import json
 import pickle
+import re
 from pathlib import Path
 
 import iotledger as il
@@ -124,7 +125,7 @@ def test_text_and_dicts_include_files_as_a_file_does(tmp_path, monkeypatch):
         assert int(scenario.get("keyVerification.devices")) == 7
 
 
-def test_own_axes_take_the_place_of_the_scenarios(tmp_path):
+def test_own_axes_take_the_place_of_the_scenarios(quick, tmp_path):
     scenario = il.Scenario.parse("keyVerification: { rounds: 1 }\nsweep: { keyVerification.devices: [3, 5] }")
     study = il.sweep(scenario, {"network.link.delay": ["1ms", "2ms"], "keyVerification.devices": numpy.array([4])}, 2)
     assert sorted(str(path.relative_to(study.folder)) for path in study.folder.glob("*/run*")) == [
@@ -216,12 +217,13 @@ def test_a_run_replaces_others_results_only_when_asked(tmp_path):
 def test_results_of_every_scenario_are_known_as_its_own(tmp_path):
     for number, path in enumerate(sorted(SCENARIOS.glob("*.yaml"))):
         text = il.Scenario.load(path).to_yaml()
+        other = re.sub(r"(?m)^seed: \d+$", "seed: 98765", text)
         folder = tmp_path / str(number)
         folder.mkdir()
         manifest.write(folder, manifest.of_sweep(text, [], 1, []), [])
         folders.check_same(folder, text)
         with pytest.raises(FileExistsError, match=r"\(seed: \d+ there, 98765 here\)"):
-            folders.check_same(folder, il.Scenario.load(path).set("seed", 98765).to_yaml())
+            folders.check_same(folder, other)
 
 
 def test_run_without_a_folder_cleans_up_behind_itself():

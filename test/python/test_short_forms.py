@@ -7,10 +7,10 @@ import re
 
 import iotledger as il
 import pytest
+from in_process import call
 import yaml
 from iotledger._find.limit_key import Key, apportion
 from test_doc import ROOT
-from test_own_code import command
 
 ROUND = {"label": "create", "operation": "CreateAsset", "txNumber": 6,
          "rateControl": {"type": "fixed-rate", "opts": {"tps": 2}}}
@@ -86,7 +86,7 @@ def test_short_forms_can_be_set_and_then_changed_in_part():
     assert [devices[name]["count"] for name in ("de", "fr", "pl", "monitor")] == [4] * 4
 
 
-def test_find_searches_the_number_of_organizations():
+def test_find_searches_the_number_of_organizations(quick):
     scenario = {**LEDGER, "fabric.organizations": 2, "fabric.policy": "ALL"}
     bound = il.run({**scenario, "fabric.organizations": 3}).transactions["latency_s"].max() + 1e-6
 
@@ -167,8 +167,8 @@ def test_the_organization_of_a_group_is_checked_at_each_point():
 def test_the_cold_chain_anchors_every_tenth_reading_and_failures_name_the_organization(tmp_path):
     small = [word for group in ("de", "fr", "pl") for word in ("--set", f"devices.{group}.count=10")]
 
-    printed, said, code = command("run", "cold-chain", *small, "--set", "devices.duration=3min", "--set",
-                                  "faults=[{ type: crash, node: [peer1.retailer] }]", cwd=tmp_path)
+    printed, said, code = call("run", "cold-chain", *small, "--set", "devices.duration=3min", "--set",
+                               "faults=[{ type: crash, node: [peer1.retailer] }]", cwd=tmp_path)
 
     result = il.Result(tmp_path / "results" / "cold-chain")
     assert code == 0, said
@@ -213,7 +213,7 @@ def test_other_keys_of_several_groups_keep_their_proportions_or_their_common_val
         Key.of(scenario, "publishers.interval")
 
 
-def test_find_scales_several_groups_in_proportion():
+def test_find_scales_several_groups_in_proportion(quick):
     limit = il.find(plant((30, "1s"), (10, "500ms")), "traffic.publishers[*].count", "p95 latency < 1s", jobs=1)
 
     first, second = (limit.groups[f"traffic.publishers[{number}].count"] for number in (0, 1))

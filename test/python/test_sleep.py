@@ -152,7 +152,7 @@ def test_the_reconnect_delay_doubles_up_to_its_limit(most, back):
     assert returned["time_s"].item() == pytest.approx(10 + back, abs=0.5)
 
 
-def test_sleepers_give_the_same_on_two_cores(tmp_path):
+def test_sleepers_give_the_same_on_two_cores(quick, tmp_path):
     scenario = sleepers({"profile": "nb-iot", "psm": True, "releaseAssistance": True}, count=6, batch=2)
     scenario["mqtt"]["bridgedBrokers"] = 2
     scenario["network"] |= {"trunk": {"delay": "5ms"}, "topology": {"type": "star"}}

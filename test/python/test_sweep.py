@@ -12,7 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pandas
 import pytest
-from fake_sweep import RUN_POINT, TWO_AXES, digests, fake, load, quick, swept_once  # noqa: F401
+from fake_sweep import RUN_POINT, TWO_AXES, digests, fake, load, swept_once  # noqa: F401
 from fake_sweep import make_older, run_sweep, stamps
 from iotledger._base import points, progress
 from iotledger._base.progress import TimeLeft

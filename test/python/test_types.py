@@ -30,6 +30,16 @@ result.plot("latency", "p95").savefig("a.pdf")
 result.sumary
 il.sweep("plant.yaml", {"mqtt.qos": [0, 1]}, repetitions="three")
 """
+# Reading the libraries that the package imports would take most of the time.
+ONLY_OURS = """\
+[mypy]
+cache_dir = /dev/null
+follow_imports = skip
+[mypy-iotledger.*]
+follow_imports = normal
+[mypy-numpy.*]
+follow_imports_for_stubs = True
+"""
 
 
 def test_the_types_of_the_compiled_part_are_those_that_the_tool_makes():
@@ -44,6 +54,7 @@ def test_mypy_finds_the_mistakes_of_a_program_and_nothing_else(tmp_path):
     """It looks on Python's path, where it takes only packages with the file py.typed."""
     (tmp_path / "plant.py").write_text(PROGRAM)
 
+    (tmp_path / "mypy.ini").write_text(ONLY_OURS)
     printed, _ = python("-m", "mypy", "--strict", "plant.py", cwd=tmp_path).communicate()
 
     assert re.findall(r"^(.*?): error", printed, re.MULTILINE) == [f"plant.py:{line}" for line in (7, 8, 12, 13)]

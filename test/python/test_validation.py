@@ -4,6 +4,7 @@
 """The comparison with runs of a real Fabric network."""
 
 import dataclasses
+import functools
 import io
 import math
 import shutil
@@ -11,7 +12,6 @@ import shutil
 import iotledger as il
 import pandas as pd
 import pytest
-import yaml
 from iotledger import cli
 from iotledger.reproduce import validation, validation_runs
 from iotledger.reproduce.validation_runs import RunsError, make_scenario, read_runs
@@ -30,13 +30,19 @@ def folder_fixture(tmp_path):
     return path.parent
 
 
+@functools.cache
+def shipped(folder="fabric-runs"):
+    """The runs in a folder of the project's own copy."""
+    return read_runs(validation_runs.MEASURED.with_name(folder))
+
+
 def measured(name):
     """A run of the project's own copy."""
-    return next(run for run in read_runs(validation_runs.MEASURED) if run.name == name)
+    return next(run for run in shipped() if run.name == name)
 
 
 def test_the_shipped_runs_are_the_measured_ones():
-    runs = read_runs(validation_runs.MEASURED)
+    runs = shipped()
 
     assert len(runs) == 18
     assert {run.use for run in runs} == {"fit", "check"}
@@ -59,8 +65,7 @@ def test_the_wide_area_delays_every_link():
 
 
 def test_each_testbed_has_its_own_overheads(folder):
-    second = next(run for run in read_runs(validation_runs.MEASURED.with_name("fabric-runs-again"))
-                  if run.row["mode"] == "wan")
+    second = next(run for run in shipped("fabric-runs-again") if run.row["mode"] == "wan")
     assert make_scenario(second).get("network.link.delayCost") == "26us"
     assert make_scenario(measured("b-timeout-1s")).get("workload.niceness") == 5
 
@@ -92,7 +97,7 @@ def test_the_first_testbeds_delay_program_takes_no_more_than_was_measured(name, 
 
 def speed(run):
     """How fast the cores of a run's machine are."""
-    return yaml.safe_load(make_scenario(run).core.to_yaml())["hosts"]["testbed"]["speed"]
+    return make_scenario(run).get("hosts.testbed.speed")
 
 
 def test_another_machine_is_as_fast_as_its_row_says(folder):
@@ -109,10 +114,10 @@ def test_another_machine_is_as_fast_as_its_row_says(folder):
 
 
 def test_the_network_that_was_set_up_again_can_be_simulated():
-    runs = read_runs(validation_runs.MEASURED.with_name("fabric-runs-again"))
+    runs = shipped("fabric-runs-again")  # which makes the scenario of each
 
     assert {run.row["mode"] for run in runs} == {"lan", "wan"}
-    assert {speed(run) for run in runs} == {0.85}
+    assert {run.row["core_speed"] for run in runs} == {speed(runs[0]), speed(runs[-1])} == {0.85}
 
 
 def test_clients_are_nice_where_they_were():

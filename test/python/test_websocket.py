@@ -139,7 +139,7 @@ def test_a_trace_follows_a_message_through_its_frames(fidelity):
     assert set(path.spans.query("kind == 'transmission'")["bytes"]) == {packet + 6, packet + 2}
 
 
-def test_the_number_of_cores_changes_no_row():
+def test_the_number_of_cores_changes_no_row(quick):
     scenario = il.Scenario.parse("""
         network: { fidelity: message, transport: tls, topology: { type: star }, trunk: { delay: 5ms } }
         mqtt: { webSocket: true, bridgedBrokers: 2 }

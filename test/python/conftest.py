@@ -1,0 +1,25 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""What all tests in Python share."""
+
+import gc
+
+import pytest
+
+
+def pytest_sessionstart():
+    gc.set_threshold(10_000)  # as the command has it
+
+
+def pytest_collection_finish():
+    gc.freeze()  # the libraries and the tests stay, so the garbage collector need not search them
+
+
+@pytest.fixture
+def quick(monkeypatch):
+    """Leaves out the summary, the report and the plots, which take most of a small sweep's time."""
+    from iotledger._results import report
+    from iotledger._subjects.tables import Tables
+
+    monkeypatch.setattr(report, "build", lambda out, points, *_: Tables(out, points))
