@@ -2,8 +2,8 @@
 #
 # SPDX-License-Identifier: GPL-2.0-only
 
-# The tests and the fuzzers under clang's sanitizers, for the driver (which sets root, build, python, die
-# and build_targets). Everything they make stays in build-sanitize/.
+# The tests and the fuzzers under clang's sanitizers, for the driver (which sets root, build, python, die,
+# build_targets and step_back). Everything they make stays in build-sanitize/.
 # shellcheck shell=bash disable=SC2154
 
 sanitized=$root/build-sanitize
@@ -35,7 +35,7 @@ build_sanitized() { # build_sanitized TARGET...
 # its lock, and meets any error again.
 prepare_sanitized() {
     set_up "${sanitize_packages[@]}"
-    (renice -n 19 -p $BASHPID && build_sanitized iot-ledger-{unit,integration}-tests fuzzers) &>/dev/null &
+    (step_back && build_sanitized iot-ledger-{unit,integration}-tests fuzzers) &>/dev/null &
 }
 
 # Lets one fuzzer run from its seeds and what it found before.
