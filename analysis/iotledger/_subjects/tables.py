@@ -105,7 +105,7 @@ class Tables:
             self._rows[subject.name] = subject.read(self)
         return self._rows[subject.name]
 
-    @property
+    @cached_property
     def subjects(self) -> list[Subject]:
         """Those whose tables are there, in the order of the report."""
         return [subject for subject in SUBJECTS if subject.name in self]
