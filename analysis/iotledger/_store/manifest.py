@@ -37,6 +37,7 @@ FIRST_FILES = ("scenario.yaml", "operations.csv", "transactions.csv", "blocks.cs
 SUCCESSOR = "successor"  # in the entry of a file that is being replaced: the entry of the file that takes its place
 LEDGER_LIBRARY = "libns3-iot-ledger-fabric.so"
 WIFI_LIBRARY = "libns3-iot-ledger-wifi.so"
+BUILD_ID = re.compile(rb"\x04\0{3}\x14\0{3}\x03\0{3}GNU\0(.{20})", re.DOTALL)  # ELF's note NT_GNU_BUILD_ID, as SHA-1
 
 
 class ResultError(ValueError):
@@ -65,8 +66,15 @@ def program_digest(has_ledger: bool, has_cells: bool = False) -> str:
         return str(getattr(_core, "__version__", "none"))
     digest = hashlib.sha256()
     for path in (Path(binary).resolve(), *_libraries({LEDGER_LIBRARY: has_ledger, WIFI_LIBRARY: has_cells})):
-        digest.update(file_digest(path).encode())
+        digest.update(build_id(path).encode())
     return digest.hexdigest()
+
+
+def build_id(library: Path) -> str:
+    """The digest that the linker has stored at the start of a library, or else that of the whole file."""
+    with open(library, "rb") as file:
+        note = BUILD_ID.search(file.read(4096))
+    return note[1].hex() if note else file_digest(library)
 
 
 def _libraries(further: dict[str, bool]) -> list[Path]:
