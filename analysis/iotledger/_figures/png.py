@@ -137,11 +137,13 @@ def write(picture: Picture, path: Path) -> None:
 
 def _encode(image: Image.Image) -> bytes:
     """An RGB image as PNG. Pillow tries four filters on each row, which takes longer than all the drawing."""
-    rows = image.tobytes("raw", "RGB", 3 * image.width + 1)  # a zero between the rows says that there is no filter
+    rows = image.tobytes("raw", "RGB", 3 * image.width + 1)  # padded with a zero: the next row has no filter
+    packer = zlib.compressobj(2)
+    packed = packer.compress(b"\0") + packer.compress(memoryview(rows)[:-1]) + packer.flush()
     per_meter = round(DPI / 0.0254)
     chunks = (b"IHDR" + struct.pack(">IIBBBBB", *image.size, 8, 2, 0, 0, 0),  # 8 bits, RGB, no interlacing
               b"pHYs" + struct.pack(">IIB", per_meter, per_meter, 1),
-              b"IDAT" + zlib.compress(b"\0" + rows[:-1], 3), b"IEND")
+              b"IDAT" + packed, b"IEND")
     return b"\x89PNG\r\n\x1a\n" + b"".join(
         struct.pack(">I", len(chunk) - 4) + chunk + struct.pack(">I", zlib.crc32(chunk)) for chunk in chunks)
 

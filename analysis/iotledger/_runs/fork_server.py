@@ -13,6 +13,7 @@ for the request and the exit code, the child's log, and any that the child is to
 from __future__ import annotations
 
 import contextlib
+import ctypes  # noqa: F401 (once for all children, whose `end_with_parent` needs it)
 import gc
 import os
 import select
