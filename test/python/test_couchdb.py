@@ -36,6 +36,7 @@ def profile(folder, **costs):
     return str(path)
 
 
+@pytest.mark.long
 def test_the_measured_runs_are_met(tmp_path):
     rows = couchdb.compare(tmp_path, 1, ("commit", "1000 keys", "saturated"), repetitions=1)
 

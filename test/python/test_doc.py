@@ -135,6 +135,7 @@ def test_files_that_the_readme_names_are_there():
     assert len(text.splitlines()) < 120
 
 
+@pytest.mark.long
 def test_doxygen_has_a_page_of_the_module_that_leads_to_its_classes(tmp_path):
     settings = {"INPUT": "doc/iot-ledger.h model helper compatibility", "RECURSIVE": "YES", "FILE_PATTERNS": "*.h",
                 "GENERATE_HTML": "NO", "GENERATE_LATEX": "NO", "GENERATE_XML": "YES",

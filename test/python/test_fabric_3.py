@@ -56,6 +56,7 @@ def test_failover_of_raft_is_as_measured(tmp_path):
     assert "4 of 4 values are within their tolerance" in stream.getvalue()
 
 
+@pytest.mark.long
 def test_counts_and_sizes_of_bft_are_as_measured(tmp_path):
     rows = compare(tmp_path, "bft4-2s-10-5tps", "bft4-d25-lone", "bft7-lone", "t-bft4-abs40KB-burst")
 
@@ -67,6 +68,7 @@ def test_counts_and_sizes_of_bft_are_as_measured(tmp_path):
     assert [row for row in exact if not row.holds] == []
 
 
+@pytest.mark.long
 def test_saturated_bft_has_the_measured_share_of_rafts_throughput(tmp_path):
     rows = compare(tmp_path, "alt-bft4-full10", "alt-raft4-full10")
 

@@ -13,6 +13,7 @@ from test_doc import ROOT, load
 from test_own_code import python
 
 PROGRAMS = sorted((ROOT / "examples" / "gallery").glob("[a-z]*.*"))
+STUDIES = ("learner", "own_chaincode", "own_strategy", "sweep", "tune_batches")  # they make many runs
 
 
 def blocks_in(page, language):
@@ -21,7 +22,9 @@ def blocks_in(page, language):
     return [textwrap.dedent(block).rstrip("\n") + "\n" for block in found]
 
 
-@pytest.mark.parametrize("program", PROGRAMS, ids=lambda program: program.stem)
+@pytest.mark.parametrize("program", [
+    pytest.param(program, id=program.stem, marks=[pytest.mark.long] * (program.stem in STUDIES))
+    for program in PROGRAMS])
 def test_a_program_of_the_gallery_prints_what_the_page_says_and_draws(program, tmp_path, monkeypatch):
     monkeypatch.setenv("PYTHONPATH", str(ROOT / "analysis"))
     if program.stem == "read_elsewhere":
@@ -48,6 +51,7 @@ def test_the_first_scenario_of_the_page_on_own_parts_runs(tmp_path):
     assert often > 4 * seldom > 0
 
 
+@pytest.mark.long
 def test_the_programs_of_the_page_on_python_run(tmp_path):
     (tmp_path / "page.py").write_text("\n".join(blocks_in("python.rst", "python")))
 

@@ -227,7 +227,7 @@ def draw_question(seed):
     return scenario, key, draw.choice([0.9, 0.95, 0.99]), draw.choice([1.0, 2.0])
 
 
-@pytest.mark.parametrize("seed", [3, 4, *(pytest.param(seed, marks=pytest.mark.long) for seed in (1, 2, 5))])
+@pytest.mark.parametrize("seed", [3, *(pytest.param(seed, marks=pytest.mark.long) for seed in (1, 2, 4, 5))])
 def test_a_full_run_meets_the_condition_at_nine_tenths_of_the_limit_and_breaks_it_beyond(seed):
     scenario, key, share, bound = draw_question(seed)
 

@@ -128,6 +128,7 @@ def test_too_little_throughput_asks_for_more_load():
     assert_close(il.find(plant(), COUNT, "throughput > 100 and p95 latency < 5s"), 1 / WORK)
 
 
+@pytest.mark.long
 def test_the_limit_of_a_ledger_is_that_of_longer_runs():
     scenario = ledger(hosts={"peer": {"speed": 0.03}})
 

@@ -43,6 +43,7 @@ def show(answer):
     return f"{answer.who} [{conversation.show(answer.pattern)}]{' closed' * answer.closed}"
 
 
+@pytest.mark.long
 def test_mosquitto_still_says_what_was_recorded():
     recorded = [conversation.read(path) for path in FILES]
     with ThreadPoolExecutor(AT_A_TIME) as pool:

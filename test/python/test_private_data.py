@@ -66,6 +66,7 @@ def test_timers_are_as_measured():
     assert [row for row in private_data.compare_timers() if not row.holds] == []
 
 
+@pytest.mark.long
 def test_cpu_time_and_bytes_relative_to_public_writes_are_as_measured():
     throughput, cpu, sent = (row for row in private_data.compare_costs("alternating") if row.is_judged)
 
@@ -223,6 +224,7 @@ def test_missing_data_outlasts_a_restart_and_is_reconciled(reconciles):
     assert events(result, "reconciled")["count"].tolist() == [1] * reconciles
 
 
+@pytest.mark.long
 def test_the_shipped_scenario_and_its_trace_name_the_wait(tmp_path):
     result = il.run("fabric-private-data", out=tmp_path / "out")
     rows = result.transactions[result.transactions["latency_s"] > 60]

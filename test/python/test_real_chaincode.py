@@ -220,6 +220,7 @@ def test_the_meters_show_their_hot_key_and_their_clock(examples):
 
 
 @needs_node
+@pytest.mark.long
 def test_the_commands_of_the_page_work_in_turn_with_its_one_scenario(examples, tmp_path, monkeypatch, capsys):
     page = (ROOT / "doc" / "chaincode.rst").read_text(encoding="utf-8")
     scenario, = re.findall(r"code-block:: yaml\n\n((?:   .*\n)+)", page)

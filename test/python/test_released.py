@@ -143,6 +143,7 @@ def test_a_served_result_replays_its_own_recording_whatever_lies_at_its_old_plac
     assert list(again["from_program_bytes"]) == list(served["from_program_bytes"]) == [29]
 
 
+@pytest.mark.long
 def test_members_stay_and_plug_ins_need_only_public_headers():
     import members
 

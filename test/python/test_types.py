@@ -50,6 +50,7 @@ def test_the_types_of_the_compiled_part_are_those_that_the_tool_makes():
     assert stubs.STUBS.read_text(encoding="utf-8") == stubs.make()
 
 
+@pytest.mark.long
 def test_mypy_finds_the_mistakes_of_a_program_and_nothing_else(tmp_path):
     """It looks on Python's path, where it takes only packages with the file py.typed."""
     (tmp_path / "plant.py").write_text(PROGRAM)

@@ -200,6 +200,7 @@ def test_check_runs_alone_are_judged():
     assert "3 of 4 rates, latencies and block sizes of check runs within 10 %" in stream.getvalue()
 
 
+@pytest.mark.long
 def test_the_table_in_the_doc_is_what_the_command_finds(folder, tmp_path, capsys):
     out = tmp_path / "out"
 
