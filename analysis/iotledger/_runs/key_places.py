@@ -241,7 +241,7 @@ def _changes_nothing(core: _core.Scenario, corners: list[str], key: str, node: A
 
 def _node_at(text: str, keys: Sequence[str | int]) -> Any:
     """The YAML node under some keys of maps; None if there is none."""
-    node = _node_of(text)
+    node = _node_of(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader))
     for key in keys:
         node = _field(node, key)
     return node
@@ -265,9 +265,8 @@ def _drop_followers(node: Any, other: Any) -> None:
             _drop_followers(own, theirs)
 
 
-def _node_of(text: str) -> Any:
-    loader: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)(text)
-    return loader.get_single_node()
+def _node_of(text: str, loader: Any = yaml.SafeLoader) -> Any:
+    return loader(text).get_single_node()
 
 
 def _text_of(node: Any) -> str:
