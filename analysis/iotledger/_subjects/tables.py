@@ -105,12 +105,12 @@ class Tables:
             self._rows[subject.name] = subject.read(self)
         return self._rows[subject.name]
 
-    @cached_property
+    @property
     def subjects(self) -> list[Subject]:
         """Those whose tables are there, in the order of the report."""
         return [subject for subject in SUBJECTS if subject.name in self]
 
-    @property
+    @cached_property
     def activities(self) -> list[Activity]:
         """Those of them whose rows begin and end."""
         return [subject for subject in self.subjects if isinstance(subject, Activity)]
