@@ -6,11 +6,11 @@
 
 #include "telemetry-recorder.h"
 
+#include "ns3/direct-simulator.h"
 #include "ns3/mqtt-network.h"
 #include "ns3/mqtt-string.h"
 #include "ns3/mqtt-topic-levels.h"
-#include "ns3/simulator.h"
-#include "ns3/trace-handlers.h"
+#include "ns3/prefetch.h"
 #include "ns3/traffic-rows.h"
 
 #include <algorithm>
@@ -22,7 +22,9 @@ namespace iotledger
 {
 
 TelemetryRecorder::TelemetryRecorder(uint64_t run)
-    : m_run(run)
+    : m_run(run),
+      m_handlers({{"Published", MakeSink(&TelemetryRecorder::HandlePublished, this)},
+                  {"Missed", MakeSink(&TelemetryRecorder::HandleMissed, this)}})
 {
 }
 
@@ -81,8 +83,9 @@ TelemetryRecorder::AddReceiver(Receiver receiver)
 }
 
 void
-TelemetryRecorder::AddPublisher(const std::string& name, Ptr<const TelemetryPublisher> publisher)
+TelemetryRecorder::AddPublisher(const std::string& name, Ptr<TelemetryPublisher> publisher)
 {
+    m_handlers.Connect(publisher);
     Sender sender{name, publisher->GetTopic(), publisher->GetPayload(), publisher->GetQos()};
     for (std::size_t number = 0; number < m_receivers.size(); ++number)
     {
@@ -143,10 +146,16 @@ void
 TelemetryRecorder::HandlePublished(TelemetryId id)
 {
     auto& sender = m_senders[id.publisher];
-    sender.sent.push_back(Simulator::Now());
+    Prefetch(&sender);
+    Prefetch(sender.receivers.data()); // both are read when the message arrives
+    Prefetch(sender.topic.data());
+    sender.sent.push_back(GetNow());
     const Time notYet(-1);
-    sender.received.resize(sender.received.size() + sender.receivers.size(), notYet);
-    sender.passages.resize(sender.received.size(), {notYet, notYet});
+    for (std::size_t column = 0; column < sender.receivers.size(); ++column)
+    {
+        sender.received.push_back(notYet);
+        sender.passages.push_back({notYet, notYet});
+    }
     m_awaited += sender.awaited;
 }
 
@@ -186,7 +195,7 @@ TelemetryRecorder::HandleLeft(const std::string& client,
     if (node != m_nodes.end() && id && id->publisher < m_senders.size() &&
         m_senders[id->publisher].topic == publish.topic)
     {
-        Add({place, *id, static_cast<uint32_t>(node->second), Simulator::Now().GetTimeStep()});
+        Add({place, *id, static_cast<uint32_t>(node->second), DirectSimulator::GetSteps()});
     }
 }
 
@@ -198,7 +207,7 @@ TelemetryRecorder::HandleReceived(std::size_t receiver, const SharedBytes& paylo
            Add({Sighting::RECEIVED,
                 *id,
                 static_cast<uint32_t>(receiver),
-                Simulator::Now().GetTimeStep()});
+                DirectSimulator::GetSteps()});
 }
 
 bool
@@ -395,50 +404,49 @@ TelemetryRecorder::GetReceivers() const
     return m_receivers;
 }
 
-CsvTable
-TelemetryRecorder::MakeTable() const
+void
+TelemetryRecorder::Write(const std::string& path) const
 {
     auto table = MakeCsvTable(TelemetryRow::Describe());
-    for (uint32_t publisher = 0; publisher < m_senders.size(); ++publisher)
-    {
-        const Sender& sender = m_senders[publisher];
-        auto received = sender.received.begin();
-        auto passage = sender.passages.begin();
-        for (const Time& sent : sender.sent)
+    table.Write(path, [this, &table] {
+        for (uint32_t publisher = 0; publisher < m_senders.size(); ++publisher)
         {
-            for (const std::size_t number : sender.receivers)
-            {
-                const auto& receiver = m_receivers[number];
-                TelemetryRow row;
-                row.run = m_run;
-                row.publisher = sender.name;
-                row.receiver = receiver.name;
-                row.topic = sender.topic;
-                row.qos = std::min(sender.qos, receiver.qos);
-                row.bytes = sender.payload;
-                row.sent = sent;
-                if (received->IsNegative())
-                {
-                    const MessageFate fate = GetFate(publisher, received - sender.received.begin());
-                    row.outcome = fate.GetOutcomeName();
-                    row.cause = fate.GetCauseName();
-                }
-                else
-                {
-                    row.received = *received;
-                    row.latency = TimeCell::Between(sent, *received);
-                    row.outcome = "ok";
-                }
-                row.toBroker = TimeCell::Between(sent, passage->arrived);
-                row.inBroker = TimeCell::Between(passage->arrived, passage->left);
-                row.toSubscriber = TimeCell::Between(passage->left, *received);
-                AddRow(table, row);
-                ++received;
-                ++passage;
-            }
+            AddRows(table, publisher);
+        }
+    });
+}
+
+void
+TelemetryRecorder::AddRows(CsvTable& table, uint32_t publisher) const
+{
+    const Sender& sender = m_senders[publisher];
+    TelemetryRow row;
+    row.run = m_run;
+    row.publisher = sender.name;
+    row.topic = sender.topic;
+    row.bytes = sender.payload;
+    std::size_t place = 0;
+    for (const Time& sent : sender.sent)
+    {
+        for (const std::size_t number : sender.receivers)
+        {
+            const Time& received = sender.received[place];
+            const auto& [arrived, left] = sender.passages[place];
+            const MessageFate fate = GetFate(publisher, place++);
+            const bool isLost = received.IsNegative();
+            row.receiver = m_receivers[number].name;
+            row.qos = std::min(sender.qos, m_receivers[number].qos);
+            row.sent = sent;
+            row.received = isLost ? TimeCell() : TimeCell(received);
+            row.latency = isLost ? TimeCell() : TimeCell::Between(sent, received);
+            row.outcome = isLost ? fate.GetOutcomeName() : std::string_view("ok");
+            row.cause = isLost ? fate.GetCauseName() : std::string_view();
+            row.toBroker = TimeCell::Between(sent, arrived);
+            row.inBroker = TimeCell::Between(arrived, left);
+            row.toSubscriber = TimeCell::Between(left, received);
+            AddRow(table, row);
         }
     }
-    return table;
 }
 
 } // namespace iotledger

@@ -11,6 +11,7 @@
 #include "ns3/message-balance.h"
 #include "ns3/nstime.h"
 #include "ns3/telemetry-publisher.h"
+#include "ns3/trace-handlers.h"
 
 #include <cstdint>
 #include <functional>
@@ -108,7 +109,7 @@ class TelemetryRecorder
     std::size_t AddReceiver(Receiver receiver);
 
     /// @param name of the node @param publisher has the next number, from 0
-    void AddPublisher(const std::string& name, Ptr<const TelemetryPublisher> publisher);
+    void AddPublisher(const std::string& name, Ptr<TelemetryPublisher> publisher);
 
     /// Adds the next publisher, whose rows another partition has. Its sightings go to the
     /// forwarder.
@@ -147,7 +148,8 @@ class TelemetryRecorder
 
     uint64_t CountAwaited() const; //!< @return how many rows have no receipt yet
 
-    CsvTable MakeTable() const; //!< in order of publisher, message and receiver
+    /// Writes the rows in order of publisher, message and receiver. @throws as CsvTable::Write
+    void Write(const std::string& path) const;
 
     const std::vector<Sender>& GetSenders() const;     //!< by number
     const std::vector<Receiver>& GetReceivers() const; //!< by number
@@ -170,7 +172,10 @@ class TelemetryRecorder
     void HandleArrived(const std::string& client, const MqttPublish& publish, const Time& arrived);
     void HandleLeft(const std::string& client, const MqttPublish& publish, Sighting::Place place);
 
+    void AddRows(CsvTable& table, uint32_t publisher) const;
+
     uint64_t m_run;
+    TraceHandlers m_handlers; //!< of publishers
     std::vector<Receiver> m_receivers;
     std::map<std::string, std::size_t> m_shares; //!< numbers of shared subscriptions, by filter
     std::unordered_map<std::string, std::size_t> m_nodes; //!< numbers of receivers, by name

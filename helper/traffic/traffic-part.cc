@@ -189,7 +189,7 @@ TrafficPart::Finish()
 void
 TrafficPart::Write(const std::string& folder) const
 {
-    m_recorder.MakeTable().Write(folder + "/telemetry.csv");
+    m_recorder.Write(folder + "/telemetry.csv");
 }
 
 void
@@ -330,17 +330,11 @@ TrafficPart::InstallPublisher(const Environment& environment,
         publisher->SleepOn(board);
         m_absent.erase(environment.name); // it connects when it has something to send
     }
-    publisher->TraceConnectWithoutContext(
-        "Published",
-        MakeSink(&TelemetryRecorder::HandlePublished, &m_recorder));
     m_recorder.AddPublisher(environment.name, publisher);
     m_publishers.push_back(publisher);
     if (m_outages)
     {
         m_network.faults.AddProgram(environment.name, *publisher);
-        publisher->TraceConnectWithoutContext(
-            "Missed",
-            MakeSink(&TelemetryRecorder::HandleMissed, &m_recorder));
         m_outages->AddPublisher(environment);
     }
     if (auto* tracker = m_mqttPart.GetTracker())

@@ -12,6 +12,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstdio>
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -60,6 +61,10 @@ class CsvTable
     /// Writes the table to @p path. @throws std::runtime_error naming the path and the reason.
     void Write(const std::string& path) const;
 
+    /// Does the same for a table without rows, to which @p addRows adds them. They go straight to
+    /// the file, and the table is of no further use.
+    void Write(const std::string& path, const std::function<void()>& addRows);
+
   private:
     struct Closer
     {
@@ -70,8 +75,15 @@ class CsvTable
 
     static constexpr std::size_t PIECE = 1'000'000; //!< [B]
 
-    std::string& StartCell(); //!< separates the cells. @return where to append the new one's text
-    void MoveToFile();        //!< frees the memory of the rows, if the operating system has room
+    /// Separates the cells. @return where the new one's text goes, with room for @p most bytes
+    char* StartCell(std::size_t most);
+
+    CsvTable& EndCell(const char* end); //!< @param end of its text
+    template <typename Number>
+    CsvTable& AddNumber(Number value);
+
+    /// Frees the memory of the rows. @return 0, or why the operating system does not take them
+    int MoveToFile();
 
     /// Hands over header and ended rows, piece by piece. @return 0, or why a piece cannot be read
     template <typename Take>
@@ -80,7 +92,8 @@ class CsvTable
     File m_file;                       //!< has the first rows; null: m_text has them all
     std::size_t m_moved{0};            //!< [B] that it has
     std::size_t m_mostInMemory{PIECE}; //!< [B] of ended rows
-    std::string m_text;                //!< header, rows, and the row under construction
+    std::vector<char> m_text;          //!< header, rows, the row under construction, and room
+    std::size_t m_size{0};             //!< [B] of m_text without the room
     std::size_t m_ended{0};            //!< [B] of m_text up to the last ended row
     std::size_t m_columns{0};          //!< cells per row
     std::size_t m_cells{0};            //!< cells in the row under construction

@@ -193,6 +193,26 @@ TEST(CsvTable, WritesMoreRowsThanItKeepsInMemory)
     EXPECT_TRUE(Read(path) == expected);
 }
 
+TEST(CsvTable, WritesRowsWhileTheyAreAddedAndNamesTheFileOnlyWhenItIsWhole)
+{
+    const TemporaryFolder folder;
+    const auto path = folder.path / "telemetry.csv";
+    CsvTable table({"time"});
+    std::string expected = "time\n";
+
+    table.Write(path.string(), [&] {
+        for (int64_t ns = 1; ns < 1'000'000'000; ns += 6010) // no last digit is 0
+        {
+            table.Cell(NanoSeconds(ns)).EndRow();
+            expected += "0." + std::to_string(1'000'000'000 + ns).substr(1) + "\n";
+        }
+        EXPECT_FALSE(std::filesystem::exists(path));
+    });
+
+    EXPECT_TRUE(Read(path) == expected);
+    EXPECT_EQ(CountFiles(folder.path), 1);
+}
+
 TEST(CsvTable, NamesThePathAndTheReasonWhenItCannotWrite)
 {
     const TemporaryFolder folder;
