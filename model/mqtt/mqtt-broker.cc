@@ -521,11 +521,7 @@ MqttBroker::GetInboxWait() const
 Time
 MqttBroker::GetOutboxWait() const
 {
-    Time longest;
-    m_sessions.ForEach([&longest, now = GetNow()](const MqttSession& session) {
-        longest = std::max(longest, session.connection ? session.outbox.GetWait(now) : Time());
-    });
-    return longest;
+    return m_sessions.GetLongestWait();
 }
 
 Time

@@ -108,6 +108,7 @@ MqttSessions::Restore(const MqttSession& saved)
     session.isCleanStart = saved.isCleanStart;
     session.expiry = saved.expiry;
     session.outbox = saved.outbox;
+    session.outbox.JoinOnFirstUse(*m_receivers, session.id);
     session.incoming = saved.incoming;
     Leave(session);
     return session;
@@ -156,6 +157,7 @@ MqttSessions::Clear()
     CancelEvents();
     m_clients.clear();
     m_sessions.Clear();
+    m_receivers->clear();
 }
 
 uint32_t
@@ -168,11 +170,35 @@ MqttHeld
 MqttSessions::GetQueued() const
 {
     MqttHeld all;
-    m_sessions.ForEach([&all, now = Simulator::Now()](const MqttSession& session) {
-        const MqttHeld held = session.outbox.GetHeld(now);
+    const Time now = Simulator::Now();
+    for (const MqttSlotId id : GetReceivers())
+    {
+        const MqttHeld held = Find(id)->outbox.GetHeld(now);
         all.messages += held.messages;
         all.bytes += held.bytes;
-    });
+    }
+    return all;
+}
+
+Time
+MqttSessions::GetLongestWait() const
+{
+    Time longest;
+    const Time now = Simulator::Now();
+    for (const MqttSlotId id : GetReceivers())
+    {
+        const MqttSession& session = *Find(id);
+        longest = std::max(longest, session.connection ? session.outbox.GetWait(now) : Time());
+    }
+    return longest;
+}
+
+const std::vector<MqttSlotId>&
+MqttSessions::GetReceivers() const
+{
+    const auto hasEnded = [this](MqttSlotId id) { return !Find(id); };
+    auto& all = *m_receivers;
+    all.erase(std::remove_if(all.begin(), all.end(), hasEnded), all.end());
     return all;
 }
 
@@ -181,6 +207,7 @@ MqttSessions::Add(const std::string& clientId)
 {
     MqttSession& session = m_sessions.Add();
     session.clientId = clientId;
+    session.outbox.JoinOnFirstUse(*m_receivers, session.id);
     m_clients[clientId] = &session;
     return session;
 }

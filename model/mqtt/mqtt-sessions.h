@@ -15,9 +15,11 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <unordered_map>
+#include <vector>
 
 namespace ns3
 {
@@ -111,16 +113,25 @@ class MqttSessions
     uint32_t GetCount() const;
     MqttHeld GetQueued() const; //!< messages that wait for clients, or for being acknowledged
 
+    /// @return the age of the oldest message that waits for a connected client.
+    Time GetLongestWait() const;
+
   private:
     MqttSession& Add(const std::string& clientId);
     std::string MakeUpClientId();
     void PublishWill(MqttSession& session);
     void End(MqttSession& session);
 
+    /// @return the sessions whose outboxes have held messages. Those of mere publishers never do.
+    const std::vector<MqttSlotId>& GetReceivers() const;
+
     Handlers m_handlers;
     MqttSlots<MqttSession> m_sessions;
     std::unordered_map<std::string, MqttSession*> m_clients; //!< never iterated
     uint64_t m_idsMadeUp{0};
+
+    /// Some may have ended. The outboxes point to it, so it stays in place if this object moves.
+    std::shared_ptr<std::vector<MqttSlotId>> m_receivers{new std::vector<MqttSlotId>()};
 };
 
 } // namespace iotledger

@@ -176,6 +176,26 @@ TEST_F(MqttCrashTest, CleanSessionsSharedSubscriptionsAndWillsAreNotSaved)
     EXPECT_TRUE(heard.empty());
 }
 
+TEST_F(MqttCrashTest, RestoredMessagesCountInTheBrokersMemoryUntilTheyAreDelivered)
+{
+    Persist();
+    broker->SetAttribute("ConnectionMemory", UintegerValue(0));
+    const auto away = AddClient("away", false, "a/#");
+    RunUntil(Seconds(1));
+    away->Crash();
+    RunUntil(Seconds(2));
+    Publish("a/1", "seven B");
+    RunUntil(Seconds(5));
+    EXPECT_EQ(broker->GetMemory(), 7U);
+
+    Bounce();
+    EXPECT_EQ(broker->GetMemory(), 7U);
+    away->Restart();
+    RunUntil(Seconds(9));
+
+    EXPECT_EQ(broker->GetMemory(), 0U);
+}
+
 TEST_F(MqttCrashTest, BeforeItsFirstSaveABrokerKeepsNothing)
 {
     broker->SetAttribute("Persistence", BooleanValue(true));
