@@ -85,6 +85,12 @@ MqttDeliveryQueue::Add(MqttMessagePtr message,
         {
             causes->Hold({&*message});
         }
+        FanOut* last = m_fanOuts.empty() ? nullptr : &m_fanOuts.back();
+        if (recipients.empty() && last && last->message == message && !last->done)
+        {
+            last->done = std::move(done);
+            return;
+        }
         m_fanOuts.emplace_back(std::move(message), std::move(recipients), std::move(done));
     }
 }

@@ -207,6 +207,11 @@ MqttTopicTree::FindFilters(std::string_view topic) const
         }
     };
     m_found.clear();
+    if (m_subscriptions == 0) // as in most trees of plug-ins and of shared subscriptions
+    {
+        return m_found;
+    }
+    wildcards.reserve(8); // one allocation for most searches
     follow({&m_nodes.front(), MqttTopicLevels(topic), false});
     while (!wildcards.empty())
     {

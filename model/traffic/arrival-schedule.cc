@@ -101,13 +101,13 @@ ArrivalSchedule::Next()
     {
         return m_source();
     }
-    if (m_arrivals == "recorded")
-    {
-        return m_count < m_times.size() ? m_times[m_count++] : Time::Max();
-    }
     if (m_arrivals == "periodic")
     {
         return NextPeriodic();
+    }
+    if (m_arrivals == "recorded")
+    {
+        return m_count < m_times.size() ? m_times[m_count++] : Time::Max();
     }
     NS_ABORT_MSG_IF(m_arrivals != "poisson" && m_arrivals != "bursts",
                     "ArrivalSchedule::Arrivals is '"
@@ -119,7 +119,7 @@ Time
 ArrivalSchedule::NextPeriodic()
 {
     m_next += m_count++ == 0 ? Scale(m_interval, m_random->GetValue(0, 1)) : m_interval;
-    return m_next + Scale(m_jitter, m_random->GetValue(0, 1));
+    return m_jitter.IsZero() ? m_next : m_next + Scale(m_jitter, m_random->GetValue(0, 1));
 }
 
 Time
