@@ -36,8 +36,10 @@ template <typename Program>
 void
 SetCosts(Program& program, Ptr<Crypto> crypto)
 {
-    program.SetCosts([crypto](uint64_t bytes) { return crypto->SocketRead(bytes); },
-                     [crypto](uint64_t bytes) { return crypto->SocketWrite(bytes); });
+    // The first function keeps it alive, so that the second needs no memory of its own.
+    program.SetCosts(
+        [crypto](uint64_t bytes) { return crypto->SocketRead(bytes); },
+        [own = PeekPointer(crypto)](uint64_t bytes) { return own->SocketWrite(bytes); });
 }
 
 } // namespace

@@ -7,6 +7,7 @@
 #include "simulated-clock.h"
 
 #include "ns3/object-factory.h"
+#include "ns3/prefetch.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -209,6 +210,7 @@ SimulatedClock::TakeNext()
     {
         std::pop_heap(m_heap.begin(), m_heap.end(), std::greater<>());
         m_heap.pop_back();
+        Prefetch(m_heap.empty() ? nullptr : static_cast<const char*>(m_heap.front().target));
     }
     if (g_isRunning)
     {

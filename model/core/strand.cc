@@ -12,6 +12,7 @@
 #include "ns3/freezer.h"
 #include "ns3/log.h"
 #include "ns3/pointer.h"
+#include "ns3/prefetch.h"
 #include "ns3/simulator.h"
 
 #include <utility>
@@ -164,6 +165,13 @@ std::size_t
 Strand::GetQueueLength() const
 {
     return m_queue.size() + (m_state == State::FOLLOWED ? 1 : 0);
+}
+
+void
+Strand::PrefetchExecutor() const
+{
+    constexpr std::size_t EXECUTOR = 192; // [B] fetched of any kind; only speed depends on it
+    Prefetch(PeekPointer(m_executor), EXECUTOR);
 }
 
 Ptr<Executor>

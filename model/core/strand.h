@@ -51,6 +51,7 @@ class Strand : public Object
 
     std::size_t GetQueueLength() const; //!< tasks waiting, without the one running
     Ptr<Executor> GetExecutor() const;
+    void PrefetchExecutor() const; //!< into the processor's cache, ahead of Submit
 
   protected:
     void DoDispose() override; //!< drops waiting tasks, and the callback of the running one

@@ -692,8 +692,10 @@ void
 MqttBroker::TakePacket(MqttSlotId from, const SharedBytes& bytes)
 {
     MqttConnection* connection = m_connections.Find(from);
+    Prefetch(connection);
     if (connection && !connection->hasEnded)
     {
+        Prefetch(connection->session, 1); // its first line has the names
         ++m_statistics.packetsReceived;
         m_statistics.bytesReceived += bytes.GetSize();
         m_dispatcher.Receive(*connection, {from, bytes, GetNow(), std::nullopt});
@@ -732,7 +734,6 @@ MqttBroker::Read(const Inbound& inbound)
     {
         return;
     }
-    Prefetch(from->session, 1); // its first line has the names
     if (inbound.closed == MessageChannel::CloseReason::MALFORMED)
     {
         HandleFault(

@@ -218,6 +218,7 @@ MqttClient::Publish(MqttPublish publish,
                     std::function<void()> sent,
                     AcknowledgedCallback acknowledged)
 {
+    m_link.PrefetchForSend();
     if (auto* causes = CauseObserver::Get())
     {
         causes->Begin(GetNode()->GetId(), publish.topic);

@@ -75,6 +75,7 @@ MqttLink::Send(const SharedBytes& packet, SentCallback sent)
     m_outbox.push_back({packet, std::move(sent)});
     if (m_strand && m_writeCost)
     {
+        m_strand->PrefetchExecutor();
         m_strand->Submit(m_writeCost(packet.GetSize()), [this, connection = m_connection] {
             if (connection == m_connection)
             {
@@ -86,6 +87,14 @@ MqttLink::Send(const SharedBytes& packet, SentCallback sent)
     {
         FinishWrite();
     }
+}
+
+void
+MqttLink::PrefetchForSend() const
+{
+    constexpr std::size_t CHANNEL = 384; // [B] fetched of any kind; only speed depends on it
+    Prefetch(PeekPointer(m_strand));
+    Prefetch(PeekPointer(m_channel), CHANNEL);
 }
 
 void

@@ -52,6 +52,8 @@ class MqttLink
     /// when the PUBLISH, PUBREC or PUBREL that they answer was read.
     void SendPaid(const SharedBytes& packet);
 
+    void PrefetchForSend() const; //!< into the processor's cache
+
     bool IsSending() const; //!< whether a packet waits for its write cost
     void Close();           //!< closes at once, without the packets that wait for their write cost
     void Shutdown();        //!< closes this direction; the end is reported when the peer follows

@@ -8,7 +8,9 @@
 
 #include "ns3/boolean.h"
 #include "ns3/byte-io.h"
+#include "ns3/direct-simulator.h"
 #include "ns3/duty-cycle.h"
+#include "ns3/prefetch.h"
 #include "ns3/simulator.h"
 #include "ns3/uinteger.h"
 
@@ -37,11 +39,11 @@ TelemetryId::ToPayload(uint64_t size) const
 std::optional<TelemetryId>
 TelemetryId::FromPayload(const SharedBytes& payload)
 {
-    ByteReader reader(payload);
-    TelemetryId id;
-    id.publisher = reader.U32();
-    id.message = reader.U32();
-    return reader.Failed() ? std::nullopt : std::optional(id);
+    if (payload.GetSize() < ID_SIZE)
+    {
+        return std::nullopt;
+    }
+    return TelemetryId{payload.GetInteger<uint32_t>(0), payload.GetInteger<uint32_t>(4)};
 }
 
 TypeId
@@ -182,7 +184,7 @@ TelemetryPublisher::Plan()
     const Time due = m_schedule->Next();
     if (due < m_duration)
     {
-        const Time wait = std::max(Time(), m_start + due - Simulator::Now());
+        const Time wait = std::max(Time(), m_start + due - GetNow());
         m_event = Simulator::Schedule(wait, &TelemetryPublisher::Publish, this);
     }
     return due < m_duration;
@@ -191,6 +193,10 @@ TelemetryPublisher::Plan()
 void
 TelemetryPublisher::Publish()
 {
+    Prefetch(this);
+    Prefetch(PeekPointer(m_client));
+    Prefetch(PeekPointer(m_schedule));
+    Prefetch(m_topic.data());
     if (m_hasCrashed)
     {
         m_missed(m_next);

@@ -372,6 +372,7 @@ FlowChannel::Push()
     {
         return;
     }
+    Prefetch(m_other ? m_other->m_flights.data() : nullptr);
     const Steps now = DirectSimulator::GetSteps();
     TakeAcknowledged(now);
     if (m_flights.empty())
