@@ -64,7 +64,7 @@ GossipChannel::MakeStateInfo(const std::string& pkiId, const GossipTime& made)
     info.mutable_timestamp()->set_inc_num(made.incarnation);
     info.mutable_timestamp()->set_seq_num(made.sequence);
     info.set_pki_id(pkiId);
-    info.set_channel_mac(Sha256({pkiId, m_channel.GetName()}));
+    info.set_channel_mac(GetMac(pkiId));
     info.mutable_properties()->set_ledger_height(*m_toldHeight);
     for (const auto& chaincode : m_channel.kept.names)
     {
@@ -74,32 +74,47 @@ GossipChannel::MakeStateInfo(const std::string& pkiId, const GossipTime& made)
 }
 
 void
-GossipChannel::KeepState(const std::string& pkiId, const fabric::GossipEnvelope& state)
+GossipChannel::KeepState(const std::string& pkiId, const SharedBytes& state)
 {
-    m_states[pkiId] = state;
+    m_states[pkiId] = SharedBytes(state.ToVector()); // a slice would keep a whole snapshot alive
+    m_snapshot = {};
 }
 
-const fabric::GossipEnvelope*
-GossipChannel::FindState(const std::string& pkiId) const
+const SharedBytes*
+GossipChannel::FindState(std::string_view pkiId) const
 {
     const auto found = m_states.find(pkiId);
     return found == m_states.end() ? nullptr : &found->second;
 }
 
-std::optional<fabric::GossipMessage>
-GossipChannel::MakeSnapshot() const
+const SharedBytes&
+GossipChannel::GetSnapshot()
 {
-    if (m_states.empty())
+    if (m_snapshot.IsEmpty() && !m_states.empty())
     {
-        return std::nullopt;
+        ProtobufWriter elements;
+        for (const auto& [pkiId, state] : m_states)
+        {
+            elements.Bytes(fabric::StateInfoSnapshot::kElementsFieldNumber, state);
+        }
+        ProtobufWriter message;
+        message.Number(fabric::GossipMessage::kTagFieldNumber, fabric::GossipMessage::CHAN_OR_ORG)
+            .Bytes(fabric::GossipMessage::kStateSnapshotFieldNumber, elements.Take());
+        m_snapshot =
+            JoinProtoBytes({}, fabric::GossipEnvelope::kPayloadFieldNumber, message.Take());
     }
-    fabric::GossipMessage message;
-    message.set_tag(fabric::GossipMessage::CHAN_OR_ORG);
-    for (const auto& [pkiId, state] : m_states)
+    return m_snapshot;
+}
+
+const std::string&
+GossipChannel::GetMac(const std::string& pkiId)
+{
+    auto& mac = m_macs[pkiId];
+    if (mac.empty())
     {
-        *message.mutable_state_snapshot()->add_elements() = state;
+        mac = Sha256({pkiId, m_channel.GetName()});
     }
-    return message;
+    return mac;
 }
 
 void

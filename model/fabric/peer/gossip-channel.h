@@ -17,6 +17,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -57,12 +58,14 @@ class GossipChannel
     /// @return this peer's own StateInfo, with the height of its ledger. @param made the present
     /// time
     fabric::GossipMessage MakeStateInfo(const std::string& pkiId, const GossipTime& made);
-    /// Keeps the latest StateInfo of a peer, signed by it.
-    void KeepState(const std::string& pkiId, const fabric::GossipEnvelope& state);
-    /// @return that StateInfo; null if there is none.
-    const fabric::GossipEnvelope* FindState(const std::string& pkiId) const;
-    /// @return a message with all StateInfo that are kept; none if there are none.
-    std::optional<fabric::GossipMessage> MakeSnapshot() const;
+    /// Keeps the latest StateInfo of a peer. @param state the GossipEnvelope that the peer signed
+    void KeepState(const std::string& pkiId, const SharedBytes& state);
+    /// @return that envelope; null if there is none.
+    const SharedBytes* FindState(std::string_view pkiId) const;
+    /// @return a GossipEnvelope with all StateInfo that are kept; empty if there are none.
+    const SharedBytes& GetSnapshot();
+    /// @return the hash by which the peer @p pkiId names this channel in its messages.
+    const std::string& GetMac(const std::string& pkiId);
 
     /// Keeps a verified block, and passes it on. One that came from a peer is passed on only if it
     /// is new.
@@ -84,7 +87,9 @@ class GossipChannel
     const PeerChannel& m_channel;
     std::function<void(const Burst& burst)> m_spread;
     std::optional<uint64_t> m_toldHeight;
-    std::map<std::string, fabric::GossipEnvelope> m_states; //!< latest, by pki-id
+    std::map<std::string, SharedBytes, std::less<>> m_states; //!< latest, by pki-id
+    SharedBytes m_snapshot;                                 //!< of m_states; empty: not yet encoded
+    std::map<std::string, std::string> m_macs;              //!< by pki-id
     std::map<uint64_t, SharedBytes> m_blocks;               //!< latest, by number
     Burst m_burst;
     uint64_t m_bursts{0}; //!< passed on so far

@@ -94,6 +94,12 @@ GossipMembership::GetAlive() const
     return alive;
 }
 
+const GossipMembership::Members&
+GossipMembership::GetMembers() const
+{
+    return m_members;
+}
+
 const GossipMembership::State*
 GossipMembership::FindState(const std::string& channel, const std::string& pkiId) const
 {

@@ -58,6 +58,8 @@ class GossipMembership
         GossipTime made;
     };
 
+    using Members = std::map<std::string, Member>; //!< by pki-id
+
     /// Takes an alive message in. @return whether it is newer than what was known
     bool Hear(const std::string& pkiId, const Member& member);
 
@@ -75,12 +77,13 @@ class GossipMembership
 
     const Member* Find(const std::string& pkiId) const; //!< alive or dead; null: unknown
     std::vector<std::string> GetAlive() const;          //!< pki-ids, in their order
+    const Members& GetMembers() const;                  //!< alive or dead
 
     /// @return the state of a peer that is alive and on the channel; null otherwise.
     const State* FindState(const std::string& channel, const std::string& pkiId) const;
 
   private:
-    std::map<std::string, Member> m_members;                      //!< by pki-id
+    Members m_members;
     std::map<std::string, std::map<std::string, State>> m_states; //!< by channel, pki-id
 };
 

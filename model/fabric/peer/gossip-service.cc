@@ -13,6 +13,7 @@
 #include "ns3/block-hash.h"
 #include "ns3/fabric-message.h"
 #include "ns3/fabric-signer.h"
+#include "ns3/protobuf-coding.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -23,6 +24,47 @@ namespace ns3
 {
 namespace iotledger
 {
+
+namespace
+{
+
+constexpr uint32_t GOSSIP_PAYLOAD = fabric::GossipEnvelope::kPayloadFieldNumber;
+constexpr uint32_t GOSSIP_SIGNATURE = fabric::GossipEnvelope::kSignatureFieldNumber;
+constexpr uint32_t GOSSIP_ALIVE = fabric::GossipMessage::kAliveMsgFieldNumber;
+constexpr uint32_t GOSSIP_DATA = fabric::GossipMessage::kDataMsgFieldNumber;
+constexpr uint32_t GOSSIP_STATE = fabric::GossipMessage::kStateInfoFieldNumber;
+constexpr uint32_t GOSSIP_SNAPSHOT = fabric::GossipMessage::kStateSnapshotFieldNumber;
+
+/// @return the field of @p message that @p path leads to; empty if it is missing or malformed.
+std::string_view
+PeekField(std::string_view message, std::initializer_list<uint32_t> path)
+{
+    return FindProtoBytes(message, path).value_or("");
+}
+
+/// @return the encoded GossipMessage in @p envelope; empty if there is none.
+std::string_view
+PeekGossip(const SharedBytes& envelope)
+{
+    const auto* head = reinterpret_cast<const char*>(envelope.GetHead());
+    return PeekField({head, envelope.GetHeadSize()}, {GOSSIP_PAYLOAD});
+}
+
+/// @return whether @p bytes are such a message as @p message, which is read off them.
+bool
+DecodeGossip(google::protobuf::MessageLite& message, std::string_view bytes)
+{
+    return message.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()));
+}
+
+/// @return an envelope with @p message and no signature.
+SharedBytes
+WrapGossip(const fabric::GossipMessage& message)
+{
+    return ProtobufWriter().Bytes(GOSSIP_PAYLOAD, EncodeMessage(message)).Take();
+}
+
+} // namespace
 
 /// The stream that this peer opens to another one when it has something to send.
 struct GossipService::Link
@@ -126,8 +168,8 @@ GossipService::GetSignedPeers(const std::string& channel) const
         SignedPeer peer;
         peer.mspId = isOwn ? m_mspId : m_membership.Find(pkiId)->mspId;
         peer.chaincodes = isOwn ? m_channels.at(channel)->kept.names : known->chaincodes;
-        *peer.peer.mutable_state_info() = *state;
-        *peer.peer.mutable_membership_info() = alive;
+        DecodeMessage(*peer.peer.mutable_state_info(), *state);
+        DecodeMessage(*peer.peer.mutable_membership_info(), alive);
         peer.peer.set_identity(
             isOwn ? m_runtime.environment.signer->GetIdentity().Serialize().ToString()
                   : m_membership.Find(pkiId)->identity);
@@ -179,14 +221,17 @@ GossipService::SendPrivate(const std::string& endpoint, fabric::GossipMessage me
     }
     message.set_tag(fabric::GossipMessage::CHAN_ONLY);
     message.set_nonce(m_incarnation + ++m_sequence); // about as long as Fabric's random number
-    Time cost;
-    SendTo(endpoint, EncodeMessage(Sign(message, cost)));
+    SendTo(endpoint, WrapGossip(message));
     return message.nonce();
 }
 
 GossipChannel&
 GossipService::GetChannel(const std::string& name)
 {
+    if (const auto found = m_gossip.find(name); found != m_gossip.end())
+    {
+        return found->second;
+    }
     return m_gossip
         .try_emplace(name,
                      m_runtime,
@@ -198,66 +243,83 @@ GossipService::GetChannel(const std::string& name)
 void
 GossipService::Accept(Ptr<GrpcStream> stream)
 {
-    const Origin origin{[this, stream](const fabric::GossipMessage& message) {
-                            Time cost;
-                            stream->Send(EncodeMessage(Sign(message, cost)));
-                        },
-                        std::make_shared<std::string>(),
-                        "",
-                        std::make_shared<std::string>()};
-    stream->SetMessageCallback(
-        m_runtime.Guard([this, origin](const SharedBytes& message) { Receive(message, origin); }));
+    Listen(*stream, {[stream](const SharedBytes& envelope) { stream->Send(envelope); }});
     stream->SetCloseSendCallback([stream] { stream->End({GrpcCode::OK, ""}); });
 }
 
 void
-GossipService::Receive(const SharedBytes& bytes, const Origin& origin)
+GossipService::Listen(GrpcStream& stream, Origin origin)
 {
-    fabric::GossipEnvelope envelope;
-    fabric::GossipMessage message;
-    if (!DecodeMessage(envelope, bytes) || !DecodeMessage(message, envelope.payload()))
-    {
-        return;
-    }
-    if (message.has_alive_msg() && origin.mspId && origin.mspId->empty())
-    {
-        fabric::SerializedIdentity identity; // it stands for the handshake
-        DecodeMessage(identity, message.alive_msg().identity());
-        *origin.mspId = identity.mspid();
-    }
-    if (message.has_data_msg())
-    {
-        HandleData(message, origin); // blocks have a cost of their own
-        return;
-    }
-    m_runtime.Run(m_runtime.costs.gossipMessage,
-                  [this, envelope, message, origin] { Handle(envelope, message, origin); });
+    stream.SetMessageCallback(
+        m_runtime.Guard([this, shared = std::make_shared<Origin>(std::move(origin))](
+                            const SharedBytes& envelope) { Receive(envelope, shared); }));
 }
 
 void
-GossipService::Handle(const fabric::GossipEnvelope& envelope,
-                      const fabric::GossipMessage& message,
-                      const Origin& origin)
+GossipService::Receive(const SharedBytes& envelope, const std::shared_ptr<Origin>& origin)
 {
+    const auto message = PeekGossip(envelope);
+    if (message.empty())
+    {
+        return;
+    }
+    if (origin->endpoint.empty() && origin->mspId.empty()) // an alive message is the handshake
+    {
+        origin->mspId = PeekField(message,
+                                  {GOSSIP_ALIVE,
+                                   fabric::AliveMessage::kIdentityFieldNumber,
+                                   fabric::SerializedIdentity::kMspidFieldNumber});
+    }
+    if (!PeekField(message, {GOSSIP_DATA}).empty())
+    {
+        HandleData(message, *origin); // blocks have a cost of their own
+        return;
+    }
+    m_runtime.Run(m_runtime.costs.gossipMessage,
+                  [this, envelope, origin] { Handle(envelope, *origin); });
+}
+
+void
+GossipService::Handle(const SharedBytes& envelope, Origin& origin)
+{
+    const auto bytes = PeekGossip(envelope);
+    if (!PeekField(bytes, {GOSSIP_ALIVE}).empty())
+    {
+        HandleAlive(envelope, origin);
+        return;
+    }
+    if (!PeekField(bytes, {GOSSIP_STATE}).empty())
+    {
+        HandleState(envelope, origin);
+        return;
+    }
+    const auto snapshot = ShareProtoBytes(envelope, {GOSSIP_PAYLOAD, GOSSIP_SNAPSHOT});
+    if (snapshot && !snapshot->IsEmpty())
+    {
+        for (const auto& state : ReadProtoRepeated(*snapshot))
+        {
+            HandleState(state, origin);
+        }
+        return;
+    }
+    fabric::GossipMessage message;
+    if (!DecodeGossip(message, bytes))
+    {
+        return;
+    }
     switch (message.content_case())
     {
-    case fabric::GossipMessage::kAliveMsg:
-        HandleAlive(envelope, message.alive_msg(), origin);
-        break;
     case fabric::GossipMessage::kMemReq:
         HandleMembershipRequest(message.mem_req(), origin);
         break;
     case fabric::GossipMessage::kMemRes:
-        HandleMembership(message.mem_res(), origin);
-        break;
-    case fabric::GossipMessage::kStateInfo:
-        HandleState(envelope, message.state_info(), origin);
+        for (const auto& alive : message.mem_res().alive())
+        {
+            HandleAlive(EncodeMessage(alive), origin);
+        }
         break;
     case fabric::GossipMessage::kStateInfoPullReq:
         HandleStateRequest(message.state_info_pull_req(), origin);
-        break;
-    case fabric::GossipMessage::kStateSnapshot:
-        HandleSnapshot(message.state_snapshot(), origin);
         break;
     case fabric::GossipMessage::kAck:
     case fabric::GossipMessage::kPrivateData:
@@ -271,55 +333,81 @@ GossipService::Handle(const fabric::GossipEnvelope& envelope,
 }
 
 void
-GossipService::HandleAlive(const fabric::GossipEnvelope& envelope,
-                           const fabric::AliveMessage& alive,
-                           const Origin& origin)
+GossipService::HandleAlive(const SharedBytes& envelope, Origin& origin)
 {
-    const auto pkiId = alive.membership().pki_id();
-    GossipMembership::Member member;
-    member.endpoint = alive.membership().endpoint();
-    member.made = {alive.timestamp().inc_num(), alive.timestamp().seq_num()};
-    member.heard = Simulator::Now();
-    member.identity = alive.identity();
+    const auto bytes = PeekField(PeekGossip(envelope), {GOSSIP_ALIVE});
+    const auto kept = m_alive.find(PeekField(
+        bytes,
+        {fabric::AliveMessage::kMembershipFieldNumber, fabric::GossipMember::kPkiIdFieldNumber}));
+    if (!origin.pkiId.empty() && kept != m_alive.end() && kept->second == envelope)
+    {
+        return;
+    }
+    fabric::AliveMessage alive;
     fabric::SerializedIdentity identity;
-    if (!DecodeMessage(identity, alive.identity()) ||
+    if (!DecodeGossip(alive, bytes) || !DecodeMessage(identity, alive.identity()))
+    {
+        return;
+    }
+    const auto& pkiId = alive.membership().pki_id();
+    const auto* known = m_membership.Find(pkiId);
+    if (!(known && known->identity == alive.identity()) &&
         Sha256({identity.mspid(), identity.id_bytes()}) != pkiId)
     {
         return;
     }
-    if (origin.pkiId->empty() && (origin.endpoint.empty() || origin.endpoint == member.endpoint))
+    GossipMembership::Member member;
+    member.endpoint = alive.membership().endpoint();
+    member.made = {alive.timestamp().inc_num(), alive.timestamp().seq_num()};
+    if (origin.pkiId.empty() && (origin.endpoint.empty() || origin.endpoint == member.endpoint))
     {
-        *origin.pkiId = pkiId; // the peer at the other end introduces itself first
+        origin.pkiId = pkiId; // the peer at the other end introduces itself first
     }
     if (pkiId == m_pkiId || !m_membership.IsNews(pkiId, member.made))
     {
         return;
     }
+    member.heard = Simulator::Now();
     member.mspId = identity.mspid();
+    member.identity = std::move(*alive.mutable_identity());
     Time cost;
-    const bool isGenuine = Verify(alive.identity(), envelope, cost);
-    m_runtime.Run(cost, [this, isGenuine, pkiId, member, envelope, source = *origin.pkiId] {
-        if (isGenuine && m_membership.Hear(pkiId, member))
-        {
-            m_alive[pkiId] = envelope;
-            SpreadNews(envelope, pkiId, source);
-        }
-    });
+    const bool isGenuine = Verify(member.identity, envelope, cost);
+    m_runtime.Run(
+        cost,
+        [this, isGenuine, pkiId, member = std::move(member), envelope, source = origin.pkiId] {
+            if (isGenuine && m_membership.Hear(pkiId, member))
+            {
+                m_alive[pkiId] = envelope;
+                SpreadNews(envelope, pkiId, source);
+            }
+        });
 }
 
 void
-GossipService::HandleState(const fabric::GossipEnvelope& envelope,
-                           const fabric::StateInfo& info,
-                           const Origin& origin)
+GossipService::HandleState(const SharedBytes& envelope, const Origin& origin)
 {
-    const auto pkiId = info.pki_id();
-    const auto channel = FindChannel(info.channel_mac(), pkiId);
+    const auto bytes = PeekField(PeekGossip(envelope), {GOSSIP_STATE});
+    const auto about = PeekField(bytes, {fabric::StateInfo::kPkiIdFieldNumber});
+    for (const auto& [name, gossip] : m_gossip)
+    {
+        if (const auto* kept = gossip.FindState(about); kept && *kept == envelope)
+        {
+            return;
+        }
+    }
+    const std::string pkiId(about);
     const auto* member = m_membership.Find(pkiId);
-    GossipMembership::State state;
-    state.made = {info.timestamp().inc_num(), info.timestamp().seq_num()};
-    if (channel.empty() || !member || !m_membership.IsStateNews(channel, pkiId, state.made))
+    fabric::StateInfo info;
+    if (!member || !DecodeGossip(info, bytes))
     {
         return; // the peer is not known yet; its next message will do
+    }
+    const auto channel = FindChannel(info.channel_mac(), pkiId);
+    GossipMembership::State state;
+    state.made = {info.timestamp().inc_num(), info.timestamp().seq_num()};
+    if (channel.empty() || !m_membership.IsStateNews(channel, pkiId, state.made))
+    {
+        return;
     }
     state.height = info.properties().ledger_height();
     for (const auto& chaincode : info.properties().chaincodes())
@@ -328,7 +416,7 @@ GossipService::HandleState(const fabric::GossipEnvelope& envelope,
     }
     Time cost;
     const bool isGenuine = Verify(member->identity, envelope, cost);
-    m_runtime.Run(cost, [this, isGenuine, channel, pkiId, state, envelope, source = *origin.pkiId] {
+    m_runtime.Run(cost, [this, isGenuine, channel, pkiId, state, envelope, source = origin.pkiId] {
         if (isGenuine && m_membership.HearState(channel, pkiId, state))
         {
             GetChannel(channel).KeepState(pkiId, envelope);
@@ -338,75 +426,46 @@ GossipService::HandleState(const fabric::GossipEnvelope& envelope,
 }
 
 void
-GossipService::HandleSnapshot(const fabric::StateInfoSnapshot& snapshot, const Origin& origin)
+GossipService::HandleData(std::string_view message, const Origin& origin)
 {
-    for (const auto& element : snapshot.elements())
-    {
-        fabric::GossipMessage message;
-        if (DecodeMessage(message, element.payload()) && message.has_state_info() &&
-            message.state_info().pki_id() != m_pkiId)
-        {
-            HandleState(element, message.state_info(), origin);
-        }
-    }
-}
-
-void
-GossipService::HandleMembership(const fabric::MembershipResponse& response, const Origin& origin)
-{
-    for (const auto& alive : response.alive())
-    {
-        fabric::GossipMessage message;
-        if (DecodeMessage(message, alive.payload()) && message.has_alive_msg())
-        {
-            HandleAlive(alive, message.alive_msg(), origin);
-        }
-    }
-}
-
-void
-GossipService::HandleData(const fabric::GossipMessage& message, const Origin& origin)
-{
-    const auto* sender = m_membership.Find(*origin.pkiId);
-    if (m_channels.count(message.channel()) == 0 || !sender || sender->mspId != m_mspId)
+    const std::string channel(PeekField(message, {fabric::GossipMessage::kChannelFieldNumber}));
+    const auto* sender = m_membership.Find(origin.pkiId);
+    if (m_channels.count(channel) == 0 || !sender || sender->mspId != m_mspId)
     {
         return; // blocks are for mates only
     }
-    const auto& payload = message.data_msg().payload();
-    m_onBlock(message.channel(),
-              payload.seq_num(),
-              SharedBytes(std::string_view(payload.data())),
-              *origin.pkiId);
+    const auto payload =
+        PeekField(message, {GOSSIP_DATA, fabric::DataMessage::kPayloadFieldNumber});
+    const auto number = FindProtoNumber(payload, fabric::GossipPayload::kSeqNumFieldNumber);
+    const auto block = PeekField(payload, {fabric::GossipPayload::kDataFieldNumber});
+    if (number && !block.empty())
+    {
+        m_onBlock(channel, *number, SharedBytes(block), origin.pkiId);
+    }
 }
 
 void
-GossipService::HandleMembershipRequest(const fabric::MembershipRequest& request,
-                                       const Origin& origin)
+GossipService::HandleMembershipRequest(const fabric::MembershipRequest& request, Origin& origin)
 {
-    fabric::GossipMessage self;
-    const auto& about = request.self_information();
-    if (DecodeMessage(self, about.payload()) && self.has_alive_msg())
-    {
-        HandleAlive(about, self.alive_msg(), origin);
-    }
+    HandleAlive(EncodeMessage(request.self_information()), origin);
     fabric::GossipMessage answer;
     answer.set_tag(fabric::GossipMessage::EMPTY);
-    answer.mutable_mem_res();
+    auto& members = *answer.mutable_mem_res();
     for (const auto& [pkiId, alive] : m_alive)
     {
-        *answer.mutable_mem_res()->add_alive() = alive;
+        DecodeMessage(*members.add_alive(), alive);
     }
-    origin.reply(answer);
+    origin.reply(WrapGossip(answer));
 }
 
 void
 GossipService::HandleStateRequest(const fabric::StateInfoPullRequest& request, const Origin& origin)
 {
-    const auto channel = FindChannel(request.channel_mac(), *origin.pkiId);
-    const auto snapshot = channel.empty() ? std::nullopt : GetChannel(channel).MakeSnapshot();
-    if (snapshot)
+    const auto channel = FindChannel(request.channel_mac(), origin.pkiId);
+    const auto snapshot = channel.empty() ? SharedBytes() : GetChannel(channel).GetSnapshot();
+    if (!snapshot.IsEmpty())
     {
-        origin.reply(*snapshot);
+        origin.reply(snapshot);
     }
 }
 
@@ -418,8 +477,10 @@ GossipService::HandlePrivateData(const fabric::GossipMessage& message, const Ori
     {
         m_onPrivateData(message.has_ack() ? nullptr : channel->second.get(),
                         message,
-                        origin.mspId ? *origin.mspId : std::string(),
-                        origin.reply);
+                        origin.mspId,
+                        [reply = origin.reply](const fabric::GossipMessage& answer) {
+                            reply(WrapGossip(answer));
+                        });
     }
 }
 
@@ -432,15 +493,11 @@ GossipService::HandlePull(const fabric::GossipMessage& message, const Origin& or
     }
     if (const auto answer = GetChannel(message.channel()).AnswerPull(message))
     {
-        origin.reply(*answer);
+        origin.reply(WrapGossip(*answer));
     }
     for (const auto& envelope : message.data_update().data())
     {
-        fabric::GossipMessage data;
-        if (DecodeMessage(data, envelope.payload()) && data.has_data_msg())
-        {
-            HandleData(data, origin);
-        }
+        HandleData(envelope.payload(), origin);
     }
 }
 
@@ -455,9 +512,9 @@ GossipService::SendAlive()
     alive.mutable_timestamp()->set_inc_num(m_incarnation);
     alive.mutable_timestamp()->set_seq_num(++m_sequence);
     alive.set_identity(m_runtime.environment.signer->GetIdentity().Serialize().ToString());
-    Time cost;
-    m_alive[m_pkiId] = Sign(message, cost);
-    m_runtime.Run(cost, [this] { SpreadNews(m_alive[m_pkiId], m_pkiId, ""); });
+    const auto envelope = Sign(message);
+    m_alive[m_pkiId] = envelope.value;
+    m_runtime.Run(envelope.cost, [this] { SpreadNews(m_alive[m_pkiId], m_pkiId, ""); });
 }
 
 void
@@ -470,10 +527,9 @@ GossipService::SendStates()
         {
             continue; // nothing new (channel.go, shouldGossipStateInfo)
         }
-        Time cost;
-        const auto state = Sign(gossip.MakeStateInfo(m_pkiId, {m_incarnation, ++m_sequence}), cost);
-        gossip.KeepState(m_pkiId, state);
-        m_runtime.Run(cost, [this, state] { SpreadNews(state, m_pkiId, ""); });
+        const auto state = Sign(gossip.MakeStateInfo(m_pkiId, {m_incarnation, ++m_sequence}));
+        gossip.KeepState(m_pkiId, state.value);
+        m_runtime.Run(state.cost, [this, state] { SpreadNews(state.value, m_pkiId, ""); });
     }
 }
 
@@ -484,12 +540,11 @@ GossipService::AskStates()
     {
         fabric::GossipMessage message;
         message.set_tag(fabric::GossipMessage::CHAN_OR_ORG);
-        message.mutable_state_info_pull_req()->set_channel_mac(Sha256({m_pkiId, name}));
-        Time cost;
-        const auto bytes = EncodeMessage(Sign(message, cost));
-        for (const auto& pkiId : PickPeers([](const std::string&) { return true; }))
+        message.mutable_state_info_pull_req()->set_channel_mac(GetChannel(name).GetMac(m_pkiId));
+        const auto envelope = WrapGossip(message);
+        for (const auto* peer : PickPeers())
         {
-            SendTo(m_membership.Find(pkiId)->endpoint, bytes);
+            SendTo(peer->second.endpoint, envelope);
         }
     }
 }
@@ -499,13 +554,11 @@ GossipService::AskMissingBlocks()
 {
     for (const auto& [name, channel] : m_channels)
     {
-        Time cost;
-        const auto bytes = EncodeMessage(Sign(GetChannel(name).MakeHello(++m_sequence), cost));
-        for (const auto& pkiId : PickPeers([this](const std::string& candidate) {
-                 return m_membership.Find(candidate)->mspId == m_mspId;
-             }))
+        const auto envelope = WrapGossip(GetChannel(name).MakeHello(++m_sequence));
+        for (const auto* mate :
+             PickPeers([this](const Peer& peer) { return peer.second.mspId == m_mspId; }))
         {
-            SendTo(m_membership.Find(pkiId)->endpoint, bytes);
+            SendTo(mate->second.endpoint, envelope);
         }
     }
 }
@@ -521,9 +574,7 @@ GossipService::Reconnect()
     // tells that they are alive.
     fabric::GossipMessage request;
     request.set_tag(fabric::GossipMessage::EMPTY);
-    *request.mutable_mem_req()->mutable_self_information() = m_alive[m_pkiId];
-    fabric::GossipEnvelope envelope;
-    envelope.set_payload(request.SerializeAsString());
+    DecodeMessage(*request.mutable_mem_req()->mutable_self_information(), m_alive[m_pkiId]);
     std::set<std::string> alive;
     for (const auto& pkiId : m_membership.GetAlive())
     {
@@ -533,7 +584,7 @@ GossipService::Reconnect()
     {
         if (alive.count(endpoint) == 0)
         {
-            SendTo(endpoint, EncodeMessage(envelope));
+            SendTo(endpoint, WrapGossip(request));
         }
     }
 }
@@ -541,48 +592,42 @@ GossipService::Reconnect()
 void
 GossipService::SpreadBlocks(const std::string& channel, const GossipChannel::Burst& burst)
 {
-    const auto mates = PickPeers([this, &channel](const std::string& pkiId) {
-        return m_membership.Find(pkiId)->mspId == m_mspId &&
-               m_membership.FindState(channel, pkiId) != nullptr;
+    const auto mates = PickPeers([this, &channel](const Peer& peer) {
+        return peer.second.mspId == m_mspId &&
+               m_membership.FindState(channel, peer.first) != nullptr;
     });
     for (const auto& [envelope, source] : burst)
     {
-        for (const auto& pkiId : mates)
+        for (const auto* mate : mates)
         {
-            if (pkiId != source)
+            if (mate->first != source)
             {
-                SendTo(m_membership.Find(pkiId)->endpoint, envelope);
+                SendTo(mate->second.endpoint, envelope);
             }
         }
     }
 }
 
-fabric::GossipEnvelope
-GossipService::Sign(const fabric::GossipMessage& message, Time& cost) const
+Costed<SharedBytes>
+GossipService::Sign(const fabric::GossipMessage& message) const
 {
-    fabric::GossipEnvelope envelope;
-    envelope.set_payload(message.SerializeAsString());
-    if (message.has_alive_msg() || message.has_state_info())
-    {
-        const auto signature =
-            m_runtime.environment.signer->Sign(SharedBytes(std::string_view(envelope.payload())));
-        envelope.set_signature(signature.value.ToString());
-        cost += signature.cost;
-    }
-    return envelope;
+    const auto payload = EncodeMessage(message);
+    const auto signature = m_runtime.environment.signer->Sign(payload);
+    ProtobufWriter envelope;
+    envelope.Bytes(GOSSIP_PAYLOAD, payload).Bytes(GOSSIP_SIGNATURE, signature.value);
+    return {envelope.Take(), signature.cost};
 }
 
 bool
-GossipService::Verify(const std::string& identity,
-                      const fabric::GossipEnvelope& envelope,
-                      Time& cost)
+GossipService::Verify(const std::string& identity, const SharedBytes& envelope, Time& cost)
 {
+    const SignedBytes claimed{
+        SharedBytes(identity),
+        ShareProtoBytes(envelope, {GOSSIP_PAYLOAD}).value_or(SharedBytes()),
+        ShareProtoBytes(envelope, {GOSSIP_SIGNATURE}).value_or(SharedBytes())};
     for (const auto& [name, channel] : m_channels) // one must know the signer's organisation
     {
-        const auto verdict = channel->Verify({SharedBytes(std::string_view(identity)),
-                                              SharedBytes(std::string_view(envelope.payload())),
-                                              SharedBytes(std::string_view(envelope.signature()))},
-                                             MspManager::NO_TIME);
+        const auto verdict = channel->Verify(claimed, MspManager::NO_TIME);
         cost += verdict.cost;
         if (verdict.identity)
         {
@@ -593,11 +638,11 @@ GossipService::Verify(const std::string& identity,
 }
 
 std::string
-GossipService::FindChannel(const std::string& mac, const std::string& pkiId) const
+GossipService::FindChannel(const std::string& mac, const std::string& pkiId)
 {
     for (const auto& [name, channel] : m_channels)
     {
-        if (Sha256({pkiId, name}) == mac)
+        if (GetChannel(name).GetMac(pkiId) == mac)
         {
             return name;
         }
@@ -605,15 +650,17 @@ GossipService::FindChannel(const std::string& mac, const std::string& pkiId) con
     return {};
 }
 
-std::vector<std::string>
-GossipService::PickPeers(std::function<bool(const std::string&)> fits) const
+std::vector<const GossipService::Peer*>
+GossipService::PickPeers(const std::function<bool(const Peer&)>& fits) const
 {
-    std::vector<std::string> picked;
-    for (auto& pkiId : m_membership.GetAlive())
+    const auto& members = m_membership.GetMembers();
+    std::vector<const Peer*> picked;
+    picked.reserve(members.size());
+    for (const auto& peer : members)
     {
-        if (fits(pkiId))
+        if (peer.second.isAlive && (!fits || fits(peer)))
         {
-            picked.push_back(std::move(pkiId));
+            picked.push_back(&peer);
         }
     }
     m_runtime.Shuffle(picked);
@@ -637,17 +684,13 @@ GossipService::SendTo(const std::string& endpoint, const SharedBytes& envelope)
     if (!link.stream)
     {
         link.stream = link.client->Open("/gossip.Gossip/GossipStream");
-        const Origin origin{[this, &link](const fabric::GossipMessage& message) {
-                                Time cost;
-                                if (link.stream)
-                                {
-                                    link.stream->Send(EncodeMessage(Sign(message, cost)));
-                                }
-                            },
-                            std::make_shared<std::string>(),
-                            endpoint};
-        link.stream->SetMessageCallback(m_runtime.Guard(
-            [this, origin](const SharedBytes& message) { Receive(message, origin); }));
+        const auto reply = [&link](const SharedBytes& answer) {
+            if (link.stream)
+            {
+                link.stream->Send(answer);
+            }
+        };
+        Listen(*link.stream, {reply, endpoint});
         link.stream->SetEndedCallback(
             m_runtime.Guard([&link, opened = Simulator::Now()](const GrpcStatus& status) {
                 link.stream = nullptr;
@@ -659,7 +702,7 @@ GossipService::SendTo(const std::string& endpoint, const SharedBytes& envelope)
         const auto own = m_alive.find(m_pkiId);
         if (own != m_alive.end())
         {
-            link.stream->Send(EncodeMessage(own->second));
+            link.stream->Send(own->second);
         }
     }
     m_runtime.Run(m_runtime.costs.gossipMessage +
@@ -673,16 +716,15 @@ GossipService::SendTo(const std::string& endpoint, const SharedBytes& envelope)
 }
 
 void
-GossipService::SpreadNews(const fabric::GossipEnvelope& envelope,
+GossipService::SpreadNews(const SharedBytes& envelope,
                           const std::string& about,
                           const std::string& source)
 {
-    const auto bytes = EncodeMessage(envelope);
-    for (const auto& pkiId : PickPeers([](const std::string&) { return true; }))
+    for (const auto* peer : PickPeers())
     {
-        if (pkiId != about && pkiId != source)
+        if (peer->first != about && peer->first != source)
         {
-            SendTo(m_membership.Find(pkiId)->endpoint, bytes);
+            SendTo(peer->second.endpoint, envelope);
         }
     }
 }

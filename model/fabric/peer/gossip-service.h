@@ -21,6 +21,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace ns3
@@ -38,6 +39,9 @@ class PeerRuntime;
  * Alive messages and ledger heights cross organisations, blocks do not: they go to mates only, the
  * peers of the same organisation. A new message is passed on to up to PropagatePeerNum other peers.
  * GossipChannel makes the messages about one channel.
+ *
+ * An envelope is an encoded GossipEnvelope, which is kept and passed on as it came. Most alive and
+ * StateInfo messages are copies of one that is kept; these are dropped without being decoded.
  *
  * Source: Hyperledger Fabric v2.4.3, gossip/gossip/gossip_impl.go and gossip/discovery;
  * sampleconfig/core.yaml (peer.gossip).
@@ -128,31 +132,26 @@ class GossipService
   private:
     struct Link;
 
-    /// Where a message came from.
+    /// The other end of a stream.
     struct Origin
     {
-        Reply reply;
-        std::shared_ptr<std::string> pkiId; //!< of the other end; empty until it is known
-        std::string endpoint;               //!< of the other end; empty: it opened the stream
-        std::shared_ptr<std::string> mspId{}; //!< of the other end; null unless it opened it
+        std::function<void(const SharedBytes& envelope)> reply;
+        std::string endpoint{}; //!< empty: it opened the stream
+        std::string pkiId{};    //!< empty until it is known
+        std::string mspId{};    //!< empty until it is known, and unless it opened the stream
     };
+
+    using Peer = GossipMembership::Members::value_type; //!< a member with its pki-id
 
     GossipChannel& GetChannel(const std::string& name); //!< of a channel that the peer has joined
     void Accept(Ptr<GrpcStream> stream);
-    void Receive(const SharedBytes& bytes, const Origin& origin);
-    void Handle(const fabric::GossipEnvelope& envelope,
-                const fabric::GossipMessage& message,
-                const Origin& origin);
-    void HandleAlive(const fabric::GossipEnvelope& envelope,
-                     const fabric::AliveMessage& alive,
-                     const Origin& origin);
-    void HandleState(const fabric::GossipEnvelope& envelope,
-                     const fabric::StateInfo& info,
-                     const Origin& origin);
-    void HandleSnapshot(const fabric::StateInfoSnapshot& snapshot, const Origin& origin);
-    void HandleMembership(const fabric::MembershipResponse& response, const Origin& origin);
-    void HandleData(const fabric::GossipMessage& message, const Origin& origin);
-    void HandleMembershipRequest(const fabric::MembershipRequest& request, const Origin& origin);
+    void Listen(GrpcStream& stream, Origin origin);
+    void Receive(const SharedBytes& envelope, const std::shared_ptr<Origin>& origin);
+    void Handle(const SharedBytes& envelope, Origin& origin);
+    void HandleAlive(const SharedBytes& envelope, Origin& origin);
+    void HandleState(const SharedBytes& envelope, const Origin& origin);
+    void HandleData(std::string_view message, const Origin& origin);
+    void HandleMembershipRequest(const fabric::MembershipRequest& request, Origin& origin);
     void HandleStateRequest(const fabric::StateInfoPullRequest& request, const Origin& origin);
     void HandlePrivateData(const fabric::GossipMessage& message, const Origin& origin);
     void HandlePull(const fabric::GossipMessage& message, const Origin& origin);
@@ -164,12 +163,15 @@ class GossipService
     void Reconnect();
     void SpreadBlocks(const std::string& channel, const GossipChannel::Burst& burst);
 
-    fabric::GossipEnvelope Sign(const fabric::GossipMessage& message, Time& cost) const;
-    bool Verify(const std::string& identity, const fabric::GossipEnvelope& envelope, Time& cost);
-    std::string FindChannel(const std::string& mac, const std::string& pkiId) const;
-    std::vector<std::string> PickPeers(std::function<bool(const std::string&)> fits) const;
+    Costed<SharedBytes> Sign(const fabric::GossipMessage& message) const; //!< @return an envelope
+    bool Verify(const std::string& identity, const SharedBytes& envelope, Time& cost);
+    std::string FindChannel(const std::string& mac, const std::string& pkiId);
+
+    /// @return up to PropagatePeerNum of the peers that are alive and fit, at random.
+    /// @param fits null: all do
+    std::vector<const Peer*> PickPeers(const std::function<bool(const Peer&)>& fits = {}) const;
     void SendTo(const std::string& endpoint, const SharedBytes& envelope);
-    void SpreadNews(const fabric::GossipEnvelope& envelope,
+    void SpreadNews(const SharedBytes& envelope,
                     const std::string& about,
                     const std::string& source);
 
@@ -184,7 +186,7 @@ class GossipService
     uint64_t m_sequence{0};
     std::map<std::string, std::unique_ptr<Link>> m_links; //!< by endpoint
     GossipMembership m_membership;
-    std::map<std::string, fabric::GossipEnvelope> m_alive; //!< latest alive messages, by pki-id
+    std::map<std::string, SharedBytes, std::less<>> m_alive; //!< latest alive messages, by pki-id
     std::map<std::string, GossipChannel> m_gossip;         //!< by channel
 };
 
