@@ -205,14 +205,10 @@ RaftChain::GetUnsharedCount() const
 uint64_t
 RaftChain::GetMemoryBytes() const
 {
-    uint64_t bytes = m_cutter.GetPendingBytes();
+    uint64_t bytes = m_cutter.GetPendingBytes() + m_storage.GetDataBytes();
     for (const auto& submission : m_submissions)
     {
         bytes += submission.size;
-    }
-    for (auto index = m_storage.GetFirstIndex(); index <= m_storage.GetLastIndex(); ++index)
-    {
-        bytes += m_storage.GetEntry(index).data.GetSize();
     }
     return bytes;
 }
