@@ -9,6 +9,8 @@
 #include "openssl-keys.h"
 #include "openssl-operations.h"
 
+#include "ns3/result-cache.h"
+
 #include <utility>
 
 namespace ns3
@@ -111,7 +113,20 @@ OpensslCrypto::EcdsaVerify(const SharedBytes& publicKey,
 {
     const ErrorScope errors;
     const auto key = DecodePublicKey(publicKey, EC_KEY);
-    return key && EcdsaVerifyDigest(key.get(), Sha256Digest(data), signature);
+    if (!key)
+    {
+        return false;
+    }
+    // Every peer verifies the signatures of a transaction, and all come to the same verdict. The
+    // key's DER states its length, and a digest has a fixed one, so no two questions are alike.
+    constexpr std::size_t LIMIT = 1 << 22; // [B] about 20,000 signatures
+    static ResultCache<bool> verdicts(LIMIT);
+    const auto digest = Sha256Digest(data);
+    const auto question =
+        publicKey.ToString().append(digest.begin(), digest.end()) + signature.ToString();
+    const bool* known = verdicts.Find(question);
+    return known ? *known
+                 : verdicts.Keep(question, EcdsaVerifyDigest(key.get(), digest, signature));
 }
 
 KeyPair

@@ -14,6 +14,8 @@
 #include "ns3/fabric-message.h"
 #include "ns3/openssl-crypto.h"
 #include "ns3/pem-encoding.h"
+#include "ns3/protobuf-coding.h"
+#include "ns3/result-cache.h"
 
 #include <utility>
 
@@ -21,6 +23,40 @@ namespace ns3
 {
 namespace iotledger
 {
+
+namespace
+{
+
+/// @return whether one of @p roots, which @p trust holds, has issued @p certificate.
+/// @param time [s] since 1970-01-01 UTC; it follows from the certificate
+bool
+IsIssuedBy(const SharedBytes& certificate,
+           const std::vector<SharedBytes>& roots,
+           const CertificateTrust& trust,
+           int64_t time)
+{
+    // Every node asks this about every identity that it meets, and all get the same answer.
+    constexpr std::size_t LIMIT = 1 << 22; // [B] about 3,000 identities
+    static ResultCache<bool> answers(LIMIT);
+    ProtobufWriter writer;
+    for (const auto& root : roots)
+    {
+        writer.Bytes(1, root);
+    }
+    const auto question = writer.Bytes(2, certificate).Take().ToString();
+    if (const bool* known = answers.Find(question))
+    {
+        return *known;
+    }
+    const auto verdict = JudgeCertificates({certificate},
+                                           trust,
+                                           CertificatePurpose::CLIENT_AUTHENTICATION,
+                                           "",
+                                           time);
+    return answers.Keep(question, verdict == CertificateVerdict::VALID);
+}
+
+} // namespace
 
 MspManager::MspManager(std::vector<MspDefinition> definitions)
 {
@@ -69,12 +105,7 @@ MspManager::Judge(const SharedBytes& serialized) const
     // The chain is judged as of the second after the certificate's notBefore, so that it never
     // counts as expired: msp/mspimpl.go, getValidityOptsForCert.
     const auto& [definition, trust] = msp->second;
-    const auto verdict = JudgeCertificates({*certificate},
-                                           trust,
-                                           CertificatePurpose::CLIENT_AUTHENTICATION,
-                                           "",
-                                           fields->notBefore + 1);
-    if (verdict != CertificateVerdict::VALID)
+    if (!IsIssuedBy(*certificate, definition.roots, trust, fields->notBefore + 1))
     {
         return {nullptr, MspVerdict::UNKNOWN_AUTHORITY};
     }

@@ -79,6 +79,15 @@ TEST_F(MspManagerTest, RefusesStrangers)
     EXPECT_EQ(Judge(SharedBytes(borrowed.SerializeAsString())), MspVerdict::UNKNOWN_AUTHORITY);
 }
 
+TEST_F(MspManagerTest, JudgesByItsOwnRootsWhatAnotherNodeHasAccepted)
+{
+    MspManager other({MakeOrganization("Org1MSP", "org1.example.com", 9).GetDefinition()});
+
+    EXPECT_EQ(Judge(m_serialized), MspVerdict::VALID);
+    EXPECT_FALSE(other.Deserialize(m_serialized, MspManager::NO_TIME));
+    EXPECT_EQ(Judge(m_serialized), MspVerdict::VALID);
+}
+
 // A TLS certificate has no role; a certificate authority has none either.
 TEST_F(MspManagerTest, RefusesWhoHasNoRole)
 {
