@@ -83,7 +83,7 @@ DescribeFabric()
         OwnParameters("fabric.consensusParameters", "the consensus plug-in"),
         Own("fabric.orderers", Form::COUNT, "3",
             "Number of orderers. To tolerate f faulty orderers, Raft needs 2f + 1 and BFT needs "
-            "3f + 1. With BFT, the default is 4.")
+            "3f + 1. With BFT, the default is 4; solo always has one orderer.")
             .UpTo(MOST_SERVERS),
         Own("fabric.channel", Form::TEXT, "mychannel",
             "Name of the channel. If fabric.channels is greater than 1, a number is appended to "
@@ -92,15 +92,17 @@ DescribeFabric()
         Own("fabric.chaincode", Form::CHOICE, "asset-transfer-basic",
             "Chaincode that is deployed on every channel. To run a real chaincode program instead "
             "of a built-in model, give its folder (with package.json or go.mod), its executable, "
-            "or the loopback address at which it listens.")
+            "or the loopback address at which it listens. A scenario with the platform section, or "
+            "with key verification by the ledger, always uses iot-service-platform.")
             .WithChoices(chaincodes)
             .OrOwn(OWN_CHAINCODES.kind, "chaincodeParameters"),
         OwnParameters("fabric.chaincodeParameters",
             "the chaincode plug-in, or environment variables of a real chaincode"),
         Own("fabric.chaincodeProcess", Form::CHOICE, "",
             "Which peers share one operating system process of a real chaincode program. Peers "
-            "that share a process also share its global variables. Default: "
-            "per-peer.").WithChoices({"per-peer", "per-organization", "shared"}).Optional(),
+            "that share a process also share its global variables. Default: per-peer. All peers "
+            "share a chaincode that is given as an "
+            "address.").WithChoices({"per-peer", "per-organization", "shared"}).Optional(),
         Own("fabric.chaincodeTimeout", Form::TIME, "",
             "Wall-clock timeout for a real chaincode to start, and to answer each call. If the "
             "timeout expires, the run fails. Default: 30s.").AtLeast(Seconds(1)).Optional(),
@@ -110,10 +112,13 @@ DescribeFabric()
             "timestamps, the placeholder ${time} and the clock of Caliper workload modules start "
             "from this date. Certificates are valid for ten years, starting one day before this "
             "date. If real programs connect to the simulation, choose a date within the last ten "
-            "years, so that they accept the certificates. Default: 2026-01-01.").Optional(),
+            "years, so that they accept the certificates. Default: 2026-01-01, which is the only "
+            "date allowed with the platform section or with key verification by the "
+            "ledger.").Optional(),
         Own("fabric.chaincodeName", Form::TEXT, "none",
-            "Name under which the chaincode is installed and appears in transactions. none: the "
-            "chaincode's own name."),
+            "Name under which fabric.chaincode is installed and appears in transactions. none: the "
+            "name of the built-in model, plug-in, folder or executable; for an address, the name "
+            "is 'chaincode'."),
         Own("fabric.policy", Form::TEXT, "MAJORITY",
             "Endorsement policy: ANY, ALL or MAJORITY of the organizations, or a signature policy "
             "such as AND('Org1MSP.peer', 'Org2MSP.peer')."),
@@ -155,7 +160,8 @@ DescribeFabric()
         Own("fabric.BatchSize.MaxMessageCount", Form::COUNT, "500",
             "Maximum number of transactions in a block."),
         Own("fabric.BatchSize.AbsoluteMaxBytes", Form::SIZE, "10MB",
-            "Maximum size of a transaction that an orderer accepts."),
+            "Maximum size of a transaction that an orderer accepts. With BFT, this is also the "
+            "maximum total size of the transactions in a block."),
         Own("fabric.BatchSize.PreferredMaxBytes", Form::SIZE, "2MB",
             "Preferred maximum size of a block. A transaction that exceeds this size gets a block "
             "of its own. The BFT ordering service ignores this size."),
@@ -164,8 +170,9 @@ DescribeFabric()
             .OnlyWith(withRaft)
             .AtLeast(MilliSeconds(1)), // every orderer has an event at each tick
         Own("fabric.EtcdRaft.ElectionTick", Form::COUNT, "10",
-            "Election timeout: the number of ticks without a message from the leader before a "
-            "follower starts an election.").OnlyWith(withRaft),
+            "Election timeout: the minimum number of ticks without a message from the leader "
+            "before a follower starts an election. Each follower draws a random timeout between "
+            "this value and twice this value.").OnlyWith(withRaft),
         Own("fabric.EtcdRaft.HeartbeatTick", Form::COUNT, "1",
             "Number of ticks between the leader's heartbeats.").OnlyWith(withRaft),
         Own("fabric.EtcdRaft.MaxInflightBlocks", Form::COUNT, "5",
@@ -210,7 +217,8 @@ DescribeFabric()
             .AtLeast(MilliSeconds(1)),
         smartBft("ViewChangeTimeout", Form::TIME, "20s",
             "Timeout for a view change (a change of leader). When it expires, the orderers abandon "
-            "that view change and start another.")
+            "that view change and start another. Each consecutive failure adds this value to the "
+            "timeout.")
             .AtLeast(MilliSeconds(1)),
         smartBft("LeaderHeartbeatTimeout", Form::TIME, "60s",
             "If a follower receives no message from the leader for this long, it requests a view "
@@ -324,9 +332,9 @@ DescribeFabric()
             .NotSwept(),
         Own("fabric.costs", Form::TEXT, "none",
             "Cost profile, which gives the processing times of Fabric's peers, orderers and "
-            "clients: the name of a bundled profile (epyc-2-core or epyc-2-core-3.1), or a file "
-            "written by iot-ledger calibrate --fabric. With the value none, the simulator's "
-            "built-in processing times apply.")
+            "clients: the name of a bundled profile (epyc-2-core, epyc-2-core-3.1 or "
+            "paper-fabric-testbed), or a file written by iot-ledger calibrate --fabric. With the "
+            "value none, the simulator's built-in processing times apply.")
             .As(Shape::PROFILE),
         Attribute("fabric.costFactors.validation", "FabricCostFactors", "Validation"),
         Attribute("fabric.costFactors.commit", "FabricCostFactors", "Commit"),
@@ -365,8 +373,8 @@ DescribeFabric()
     };
     section.faults = {
         {"add-consenter", Target::ROLES, "an orderer or leader", {},
-            "An administrator adds a previously removed orderer to the consenters of all "
-            "channels."},
+            "An administrator adds a previously removed orderer to the consenters of all channels "
+            "(Raft only)."},
         {"compromise", Target::ROLES, "an orderer or leader", {"lie", "until"},
             "An orderer deceives peers, clients or other orderers. The field named lie selects how "
             "the orderer misbehaves.", true},
@@ -375,8 +383,8 @@ DescribeFabric()
         {"forge-endorsement", Target::ROLES, "a client", {"forgery", "until"},
             "A client tampers with transactions after they have been endorsed.", true},
         {"remove-consenter", Target::ROLES, "an orderer or leader", {"until"},
-            "An administrator removes an orderer from the consenters of all channels. The orderer "
-            "is added again at the time given in the field until."},
+            "An administrator removes an orderer from the consenters of all channels (Raft only). "
+            "The orderer is added again at the time given in the field until."},
         {"replay", Target::ROLES, "a client", {"until"},
             "A client resubmits every valid transaction that it finds in a block.", true},
         {"revoke", Target::ROLES, "a client", {},
@@ -420,23 +428,25 @@ DescribeFabric()
             {"channel", "The channel."},
             {"peer", "The orderer that wrote its block first."}}},
         {"messages-lost",
-            "Transactions were lost because the Raft leader changed or failed. The leader had "
-            "acknowledged these transactions to clients, but had not yet ordered them.", {
+            "Transactions were lost because the Raft leader changed or failed. The ordering "
+            "service had acknowledged these transactions to clients, but the leader had not yet "
+            "ordered them.", {
             {"channel", "The channel."},
             {"count", "Number of lost transactions."}}},
         {"commits-resumed",
-            "Commits resumed: a block was committed for the first time since the leading orderer "
-            "crashed or stopped. If the leader changed for another reason, the event marks the "
-            "first block committed after the election.", {
+            "A peer committed the first block that was cut after the leading orderer crashed or "
+            "stopped. If the leader changed for another reason, the event marks the commit of the "
+            "first block that reached consensus after the election.", {
             {"channel", "The channel."},
             {"seconds",
                 "Time since the crash or stop. If the leader changed without a crash or stop, the "
                 "field gives the time since the last commit before the election."}}},
         {"failed",
-            "Transactions of a workload round failed. The event is written at the end of the "
-            "round, once for each combination of result code and error message. Error messages "
-            "that differ only in names and numbers are counted in the same row. The column node "
-            "names the first client with that failure.", {
+            "Transactions failed. The event is written at the end of their workload round (or of "
+            "the run, if they belong to no round), once for each combination of result code and "
+            "error message. Error messages that differ only in words with digits, such as node "
+            "names and IDs, are counted in the same row. The column node names the first client "
+            "with that failure.", {
             {"round", "Label of the workload round."},
             {"count", "Number of transactions."},
             {"code", "Result code of the failed transactions, as in transactions.csv."},
@@ -459,7 +469,7 @@ DescribeFabric()
             {"code", "The TxValidationCode."}}},
         {"private-data-late",
             "A peer delayed a block's commit by a second or more while it pulled the block's "
-            "private data.", {
+            "private data, and obtained all of that data.", {
             {"channel", "The channel."},
             {"seconds", "How long the block waited."}}},
         {"private-data-missing",
@@ -560,16 +570,18 @@ TransactionRow::Describe()
         Column("id", &Row::id, "", "Index of the transaction in its workload round, from 0."),
         Column("client", &Row::client, "", "The client that sent the transaction."),
         Column("operation", &Row::operation, "",
-            "The operation (a named chaincode call) that the transaction invokes."),
+            "The operation (a named chaincode call) that the transaction invokes, or the chaincode "
+            "function if the call is not a named operation."),
         Column("kind", &Row::kind, "",
             "Kind of call: write (a transaction that is ordered) or read (a query that one peer "
             "evaluates)."),
         Column("submit_s", &Row::submitted, "s", "When the client started the transaction."),
-        Column("endorsed_s", &Row::endorsed, "s", "When the client's Endorse call returned."),
+        Column("endorsed_s", &Row::endorsed, "s", "When the client had received the endorsements."),
         Column("ordered_s", &Row::ordered, "s",
-            "When the client's Submit call was acknowledged. With Raft, the acknowledgement means "
-            "that one orderer has received the transaction, which can still be lost. With BFT, it "
-            "means that a quorum of orderers has received the transaction."),
+            "When the client's Submit call was acknowledged. With Raft or the SDK fabric-network, "
+            "the acknowledgement means that one orderer has received the transaction, which can "
+            "still be lost. With BFT and the SDK fabric-gateway, a quorum of orderers has received "
+            "the transaction."),
         Column("committed_s", &Row::committed, "s",
             "When the client's CommitStatus call returned or, with the SDK fabric-network, when "
             "the commit event arrived. The commit event can arrive before Submit is acknowledged."),
@@ -608,12 +620,14 @@ UnconfirmedRow::Describe()
         Column("id", &Row::id, "", "Index of the transaction in its workload round, from 0."),
         Column("client", &Row::client, "", "The client that sent the transaction."),
         Column("channel", &Row::channel, "", "Channel of the transaction."),
-        Column("endorsed_s", &Row::endorsed, "s", "When the client's Endorse call returned."),
+        Column("endorsed_s", &Row::endorsed, "s", "When the client had received the endorsements."),
         Column("ordered_s", &Row::ordered, "s",
             "When the client's Submit call was acknowledged. Empty if the call was never "
             "acknowledged."),
         Column("end_s", &Row::ended, "s", "When the client stopped waiting."),
-        Column("code", &Row::code, "", "The gRPC status that the client received."),
+        Column("code", &Row::code, "",
+            "The gRPC status that the client received. DEADLINE_EXCEEDED if the client was still "
+            "waiting when the run ended."),
         Column("outcome", &Row::outcome, "",
             "What happened to the transaction: committed if it is in a peer's ledger. Otherwise "
             "the outcome is pending (the client was still waiting when the run ended), lost (the "
@@ -649,11 +663,12 @@ BlockRow::Describe()
         "the block did not reach that stage.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("channel", &Row::channel, "", "Channel of the block."),
-        Column("number", &Row::number, "", "Block number; block 0 is the channel configuration."),
+        Column("number", &Row::number, "",
+            "Block number. The genesis block (number 0) has no row."),
         Column("reason", &Row::reason, "",
-            "Why the block was cut: count (it reached MaxMessageCount), bytes (it reached its size "
-            "limit), timeout (the batch timeout expired), oversize (a transaction exceeded "
-            "PreferredMaxBytes) or config (a configuration update)."),
+            "Why the block was cut: count (it reached MaxMessageCount), bytes (the next "
+            "transaction would not fit), timeout (the batch timeout expired), oversize (a "
+            "transaction exceeded PreferredMaxBytes) or config (a configuration update)."),
         Column("transactions", &Row::transactions, "",
             "Number of transactions in the block, including invalid ones and those sent by real "
             "programs through iot-ledger serve."),
@@ -663,8 +678,8 @@ BlockRow::Describe()
             "Earliest time at which any orderer knew that the block had reached consensus."),
         Column("first_commit_s", &Row::firstCommit, "s", "When the first peer had committed the "
                                                          "block."),
-        Column("last_commit_s", &Row::lastCommit, "s", "When the last peer had committed "
-                                                       "the block."),
+        Column("last_commit_s", &Row::lastCommit, "s",
+            "Latest time at which a peer committed the block."),
         Column("validation_s", &Row::validation, "s",
             "Time that a peer took to validate the block, averaged over the peers. A real peer "
             "reports this time in the log line 'Validated block'."),
@@ -747,7 +762,8 @@ ConflictRow::Describe()
         Column("attempt", &Row::attempt, "", "Number of the attempt, from 1."),
         Column("client", &Row::client, "", "The client that sent the transaction."),
         Column("operation", &Row::operation, "",
-            "The operation (a named chaincode call) that the transaction invokes."),
+            "The operation (a named chaincode call) that the transaction invokes, or the chaincode "
+            "function if the call is not a named operation."),
         Column("channel", &Row::channel, "", "Channel of the transaction."),
         Column("block", &Row::block, "", "Number of the block that contains this attempt."),
         Column("code", &Row::code, "",
@@ -793,7 +809,8 @@ DisagreementRow::Describe()
         Column("attempt", &Row::attempt, "", "Number of the attempt, from 1."),
         Column("client", &Row::client, "", "The client that sent the transaction."),
         Column("operation", &Row::operation, "",
-            "The operation (a named chaincode call) that the transaction invokes."),
+            "The operation (a named chaincode call) that the transaction invokes, or the chaincode "
+            "function if the call is not a named operation."),
         Column("code", &Row::code, "",
             "Result code of the attempt, as in transactions.csv. Despite the disagreement, the "
             "code can be VALID if enough other endorsers agreed."),

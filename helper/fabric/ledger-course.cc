@@ -44,9 +44,9 @@ LedgerCourse::GetTypeId()
                           MakeTimeAccessor(&LedgerCourse::m_retryInterval),
                           MakeTimeChecker(MilliSeconds(1)))
             .AddAttribute("Patience",
-                          "Timeout for defining the chaincode on a channel. The same timeout "
-                          "applies after the workload, while the run waits for all peers to commit "
-                          "the remaining blocks.",
+                          "Timeout for defining the chaincode on a channel; if it expires, the run "
+                          "fails. After the workload, the run also waits at most this long for all "
+                          "peers to commit the remaining blocks.",
                           TimeValue(Seconds(30)),
                           MakeTimeAccessor(&LedgerCourse::m_patience),
                           MakeTimeChecker(Time()));

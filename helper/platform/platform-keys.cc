@@ -40,8 +40,8 @@ DescribePlatform()
             "services) registers for this long, the applications start without waiting for the "
             "remaining providers. The timeout also applies to enrollment with the certificate "
             "authorities. If enrollment makes no progress for this long, the applications send no "
-            "requests at all. As an exception, startup continues if all the nodes that have not "
-            "enrolled have crashed.")
+            "requests at all. However, if every node that has not enrolled has crashed, startup "
+            "continues without those nodes.")
             .AtLeast(MilliSeconds(1)),
         Own("platform.enroll", Form::FLAG, "true",
             "Whether devices and applications first enroll with their organization's certificate "
@@ -67,9 +67,10 @@ DescribePlatform()
             .OnlyWith({{"platform.gateways.batchSize", "1", true}}),
         Own("platform.gateways.maxCalls", Form::COUNT, "0",
             "Maximum number of concurrent ledger calls per MQTT gateway; additional messages are "
-            "queued at the gateway. Each service request counts as two ledger calls toward this "
-            "limit. 0: the limit is automatic; 80 % of a peer's concurrency limit "
-            "(fabric.limits.gatewayService) is divided among the MQTT gateways that use that peer.")
+            "queued at the gateway. Each service request, or batch of requests, counts as two "
+            "ledger calls toward this limit. 0: the limit is automatic; 80 % of a peer's "
+            "concurrency limit (fabric.limits.gatewayService) is divided among the MQTT gateways "
+            "that use that peer.")
             .FromZero().UpTo(1'000'000),
         Structure("platform.gateways.topics", Shape::RULES, "a rule, or a list of them",
             "A rule, or a list of rules, by which the gateways forward messages from ordinary MQTT "
@@ -109,7 +110,7 @@ DescribePlatform()
             .OnlyWith({hasNoStorage}),
         Own("platform.providers[].handler", Form::TEXT, "",
             "Plug-in that handles the service requests. The plug-in takes the place of the keys "
-            "computeTime, actTime and payload.")
+            "computeTime, actTime, variation and payload.")
             .OrOwn(OWN_HANDLERS.kind).OnlyWith({{"storage", "none"}}),
         OwnParameters("platform.providers[].parameters", "the handler plug-in"),
         Own("platform.providers[].asks", Form::TEXT, "",
@@ -135,8 +136,8 @@ DescribePlatform()
             .UpTo(100'000),
         Own("platform.applications[].service", Form::TEXT, "",
             "Name of the service that the applications request. If several devices offer the "
-            "service, the applications are spread across them. An application tries the next "
-            "device if its current one is unavailable.")
+            "service, the applications are spread across them. If a request fails or times out, "
+            "the application retries it at the next device, and tries each device at most once.")
             .Required(),
         Own("platform.applications[].organization", Form::TEXT, "",
             "Organization that issues the applications' identities. Default: the applications are "
@@ -235,15 +236,19 @@ RequestRow::Describe()
         "One row per service request, in order of completion, with a timestamp for each stage. A "
         "timestamp is empty if the request did not reach that stage. If a request does not pass "
         "through an MQTT gateway, the timestamps broker_s, gateway_s and forwarded_s all equal "
-        "start_s. A request that is retried at another device gets a new row.", {
+        "start_s. A request that is retried at another device gets a new row; if it passes through "
+        "an MQTT gateway, only the last attempt has a row.", {
         Column("run", &Row::run, "", "Number of the run."),
-        Column("id", &Row::id, "", "UUID of the request."),
+        Column("id", &Row::id, "",
+            "UUID of the request. Requests that an MQTT gateway combined into a batch have the "
+            "same UUID."),
         Column("application", &Row::application, "",
             "The node that sent the request: an application, an MQTT gateway or a device."),
         Column("provider", &Row::provider, "",
-            "The device to which the request was sent. Empty if no device was found."),
+            "The device to which the request was addressed. The cell can be empty if an MQTT "
+            "gateway never forwarded the request."),
         Column("service", &Row::service, "",
-            "Name of the requested service. Empty if the request was not sent to any device."),
+            "Name of the requested service. Empty if the column provider is empty."),
         Column("attempt", &Row::attempt, "", "Number of the attempt, from 1."),
         Column("start_s", &Row::start, "s", "When the application started the request."),
         Column("broker_s", &Row::atBroker, "s",
@@ -256,30 +261,36 @@ RequestRow::Describe()
             "When the application, or its MQTT gateway, had found the service in the ledger's "
             "service registry."),
         Column("stored_s", &Row::stored, "s",
-            "When the request's off-chain data, if any, had been stored."),
+            "When the request's off-chain data had been stored. Without such data, equal to "
+            "queried_s."),
         Column("requested_s", &Row::requested, "s",
             "When the endorsed request was submitted for ordering."),
         Column("request_ordered_s", &Row::requestOrdered, "s",
-            "When the orderers had agreed on the request's block."),
+            "When the orderers had agreed on the request's block. Empty if request_notified_s is "
+            "empty."),
         Column("request_committed_s", &Row::requestCommitted, "s",
-            "When the first peer committed the request's block."),
+            "When the first peer committed the request's block. Empty if request_notified_s is "
+            "empty."),
         Column("request_notified_s", &Row::requestNotified, "s",
-            "When the device received the request's chaincode event."),
+            "When the device, or its MQTT gateway, received the request's chaincode event."),
         Column("request_fetched_s", &Row::requestFetched, "s",
-            "When the device had read the request from the ledger."),
+            "When the device, or its MQTT gateway, had read the request from the ledger."),
         Column("retrieved_s", &Row::retrieved, "s",
-            "When the device had fetched and verified the off-chain data."),
+            "When the device had fetched and verified the off-chain data. Without such data, equal "
+            "to request_fetched_s."),
         Column("acted_s", &Row::acted, "s",
             "When the device had carried out the request. If the device calls another service, "
             "this includes the wait for that service's response."),
         Column("responded_s", &Row::responded, "s",
             "When the endorsed response was submitted for ordering."),
         Column("response_ordered_s", &Row::responseOrdered, "s",
-            "When the orderers had agreed on the response's block."),
+            "When the orderers had agreed on the response's block. Empty if response_notified_s is "
+            "empty."),
         Column("response_committed_s", &Row::responseCommitted, "s",
-            "When the first peer committed the response's block."),
+            "When the first peer committed the response's block. Empty if response_notified_s is "
+            "empty."),
         Column("response_notified_s", &Row::responseNotified, "s",
-            "When the application received the response's chaincode event."),
+            "When the application, or its MQTT gateway, received the response's chaincode event."),
         Column("response_fetched_s", &Row::responseFetched, "s",
             "When the application, or its MQTT gateway, had read the response from the ledger."),
         Column("delivered_s", &Row::delivered, "s", "When the response reached the application."),
@@ -288,12 +299,12 @@ RequestRow::Describe()
         Column("outcome", &Row::outcome, "",
             "How the request ended: ok (the device carried out the request), refused (the device "
             "responded with a nonzero status), unavailable (the service was not registered), "
-            "timeout (no response arrived) or failed (a transaction failed, or the requester "
-            "crashed)."),
+            "timeout (no response arrived) or failed (a transaction failed, the off-chain data "
+            "could not be stored, the response could not be read, or the requester crashed)."),
         OrNumber(Column("code", &Row::code, "",
             "Result code: the numeric status in the device's response, Fabric's code for a failed "
-            "transaction, RESPONSE_NOT_FOUND or CRASHED. If the column contains only numeric "
-            "statuses, the Python API reads it as numbers instead of text.")),
+            "transaction, DATA_NOT_STORED, RESPONSE_NOT_FOUND or CRASHED. If the column contains "
+            "only numeric statuses, the Python API reads it as numbers instead of text.")),
     });
     // clang-format on
     return table;

@@ -100,7 +100,9 @@ DescribeQueue()
         {"unfenced",
             "The message queue's controller received a heartbeat from a queue broker that it had "
             "fenced (marked as failed)."},
-        {"partition-leader", "The queue broker was elected leader of a topic partition."},
+        {"partition-leader",
+            "The queue broker was elected leader of a topic partition. A partition's initial "
+            "leader produces no event."},
         {"partition-offline",
             "No in-sync replica of a topic partition of the message queue is alive. The column "
             "node names the controller."},
@@ -114,7 +116,7 @@ DescribeQueue()
             {"count", "Number of partitions."}}},
         {"records-lost",
             "Number of records that the message queue acknowledged, but that are missing from the "
-            "partition leaders' logs at the end of the run. If the scenario has no consumer nodes "
+            "partition leaders' logs at the end of the run. If the scenario has no readers "
             "(storage.queue.readers), the event appears only if records were lost.", {
             {"count", "Number of records lost."}}},
         {"records-read",
@@ -153,7 +155,8 @@ DescribeStreaming()
         Attribute("storage.streaming.resumeBuffer", "StreamViewer", "ResumeBuffer"),
         Own("storage.streaming.watchTime", Form::TIME, "30s",
             "How long a viewer watches a video stream, measured from when the viewer receives its "
-            "access token.")
+            "access token. The viewer leaves earlier if it receives the token for its next "
+            "viewing.")
             .AtLeast(MilliSeconds(1)),
     };
     section.faults = {
@@ -199,16 +202,19 @@ StreamRow::Describe()
         Column("behind_s", &Row::behind, "s",
             "Lag behind the camera: the age of the last displayed frame when the player displayed "
             "it."),
-        Column("stalls", &Row::stalls, "", "How often playback stalled."),
-        Column("stalled_s", &Row::stalled, "s", "Total duration of the stalls."),
+        Column("stalls", &Row::stalls, "",
+            "Number of times that playback stalled and then resumed."),
+        Column("stalled_s", &Row::stalled, "s",
+            "Total duration of the stalls after which playback resumed."),
         Column("missed", &Row::missed, "",
             "Number of frames that were dropped between the camera and the viewer."),
         Column("bytes", &Row::bytes, "B", "Total size of the frames that the player showed."),
         Column("outcome", &Row::outcome, "",
-            "How the viewing ended: ok, denied (the viewer received no token), refused (by the "
-            "server), cut (the stream or the connection ended) or blank (the viewer left before "
-            "the first frame)."),
-        Column("detail", &Row::detail, "", "The reason for the outcome."),
+            "How the viewing ended: ok, denied (the viewer received no token), refused (the server "
+            "rejected the viewer or was unreachable), cut (the stream or the connection ended) or "
+            "blank (the viewer left before the first frame)."),
+        Column("detail", &Row::detail, "",
+            "The reason for the outcome. Empty if the outcome is ok."),
     });
     // clang-format on
     return table;

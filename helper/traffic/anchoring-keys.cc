@@ -79,7 +79,7 @@ AnchorRow::Describe()
             "When the subscriber received the reading and began the transaction."),
         Column("endorsed_s", &Row::endorsed, "s", "When the subscriber had the endorsements."),
         Column("ordered_s", &Row::ordered, "s",
-            "When the subscriber had an orderer's acknowledgement."),
+            "When the subscriber's Submit call was acknowledged, as in transactions.csv."),
         Column("committed_s", &Row::committed, "s",
             "When the subscriber received the commit status."),
         Column("latency_s", &Row::latency, "s",

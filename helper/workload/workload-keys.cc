@@ -31,22 +31,26 @@ DescribeWorkload()
             "Number of Fabric clients that send the workload. Each client has its own connections. "
             "Each client also has its own identity, unless workload.identities is less than the "
             "number of clients. Default with a Caliper benchmark file or workload module: one "
-            "client per worker.").UpTo(MOST_CLIENTS),
+            "client per worker, but at least one per gateway peer. With workload.network, each "
+            "worker has one client per identity in that file.").UpTo(MOST_CLIENTS),
         Structure("workload.gateways", Shape::TEXTS,
             "a list of peers such as [peer1.org1, peer1.org2]",
             "Gateway peers, to which the clients are assigned round-robin. Default: all peers, "
             "ordered so that consecutive clients use peers of different organizations. With a "
             "Caliper benchmark file or workload module, the default is peer1 of the first "
-            "organization."),
+            "organization; with workload.network, it is peer1 of each identity's organization."),
         Own("workload.identities", Form::COUNT, "100000",
             "Maximum number of client identities. If there are more clients than identities, the "
             "clients share the identities round-robin. Default with a Caliper benchmark file or "
-            "workload module: 1.").UpTo(MOST_CLIENTS),
+            "workload module: 1, or one per entry of workload.gateways if the clients belong to "
+            "several organizations or workload.network lists several "
+            "identities.").UpTo(MOST_CLIENTS),
         Own("workload.connections", Form::CHOICE, "lasting",
-            "How the clients connect to the gateway peers. lasting: each client keeps a persistent "
-            "connection, as a Go application does. caliper: each client reconnects for every "
-            "round, as Caliper's workers do, and uses the fixed HTTP/2 flow-control windows of "
-            "Node.js. Default with a Caliper benchmark file or workload module: caliper.")
+            "How clients with the SDK fabric-gateway connect to the gateway peers. lasting: each "
+            "client keeps a persistent connection, as a Go application does. caliper: each client "
+            "reconnects for every round, as Caliper's workers do, and uses the fixed HTTP/2 "
+            "flow-control windows of Node.js. Default with a Caliper benchmark file or workload "
+            "module: caliper.")
             .WithChoices({"lasting", "caliper"}),
         Own("workload.sdk", Form::CHOICE, "fabric-gateway",
             "Fabric SDK that the clients use. With fabric-gateway, a peer's gateway service "
@@ -110,7 +114,8 @@ DescribeWorkload()
             "Whether the round's operations are queries (true) or transactions that are ordered "
             "and committed (false). This key overrides the operations' own readOnly setting."),
         Own("workload.rounds[].txNumber", Form::TEXT, "",
-            "Number of transactions in the round, at least 1."),
+            "Number of transactions in the round. As in Caliper, each worker sends an equal share, "
+            "rounded down but at least 1, so the total can differ from this number."),
         Own("workload.rounds[].txDuration", Form::TEXT, "",
             "Alternative to txNumber: how long the round sends transactions, in seconds or with a "
             "unit."),
@@ -124,14 +129,15 @@ DescribeWorkload()
             "Whether the round appears in caliper.csv. Use false for a round that only prepares "
             "data."),
         Own("workload.maxTxNumber", Form::COUNT, "0",
-            "Maximum number of transactions per round, to shorten the rounds without editing them. "
-            "0: no limit.").FromZero(),
+            "Upper limit on the txNumber of each round, to shorten the rounds without editing "
+            "them. Rounds that set txDuration are not affected. 0: no limit.").FromZero(),
         Own("workload.maxTxDuration", Form::TIME, "0s",
             "Maximum duration of each round that sets txDuration; longer rounds are shortened to "
             "this duration. 0: no limit."),
         Own("workload.caliper", Form::TEXT, "none",
-            "Path of a Caliper benchmark file. The file's workers and rounds replace those in the "
-            "scenario's workload section. none: no file is read.").NotSwept(),
+            "Path of a Caliper benchmark file. The file defines the workers and rounds, so the "
+            "scenario must not set workload.workers or workload.rounds. none: no file is "
+            "read.").NotSwept(),
         Own("workload.workspace", Form::TEXT, "",
             "Caliper's workspace: the working directory of workload modules, and the folder to "
             "which their paths are relative. Default: the scenario's "
@@ -146,13 +152,14 @@ DescribeWorkload()
             "runs for this long without returning control to the "
             "simulator.").AtLeast(MilliSeconds(100)).Optional(),
         Structure("workload.modules", Shape::OWN, "a map",
-            "Replacements for Caliper workload modules, keyed by the module's path. Instead of "
-            "running the JavaScript module, the simulator invokes the chaincode operations that "
-            "the replacement names, so Node.js is not needed. A replacement is an operation's "
-            "name, a map, or a list of maps. Each map must have the field 'operation' or "
-            "'operations', and may have 'readOnly', 'txPerTurn', 'prepare' and 'when'. The field "
-            "'prepare' defines a round that runs first, to prepare data. The field 'when' "
-            "restricts the map to rounds that have the given arguments."),
+            "Replacements for the workload modules of a Caliper benchmark file (workload.caliper), "
+            "keyed by the module's path. Instead of running the JavaScript module, the simulator "
+            "invokes the chaincode operations that the replacement names, so Node.js is not "
+            "needed. A replacement is an operation's name, a map, or a list of maps. Each map must "
+            "have the field 'operation' or 'operations', and may have 'readOnly', 'txPerTurn', "
+            "'prepare' and 'when'. The field 'prepare' defines a round that runs first, to prepare "
+            "data. The field 'when' restricts the map to rounds that have the given arguments; the "
+            "first matching map applies."),
         Structure("workload.operations", Shape::NAMED, "a map of operations by name",
             "Named chaincode calls (operations) that workload rounds can invoke, in addition to "
             "the chaincode's predefined operations."),
@@ -175,8 +182,8 @@ DescribeWorkload()
             "query, the gateway peer sends it to only one of these organizations. Default: the "
             "organizations that the endorsement policy requires.").Optional(),
         Own("workload.operations.*.chaincode", Form::TEXT, "",
-            "Name of the chaincode that the operation calls (see fabric.chaincodes). Default: the "
-            "chaincode set by fabric.chaincode."),
+            "Name of the chaincode that the operation calls (see fabric.chaincodes), or the system "
+            "chaincode qscc. Default: the chaincode set by fabric.chaincode."),
     };
     // clang-format on
     section.tables = {CaliperRow::Describe()};

@@ -42,14 +42,17 @@ PlatformGateway::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<PlatformGateway>()
             .AddAttribute("BatchSize",
-                          "Maximum number of calls to the same service that an MQTT gateway "
-                          "combines into one request on the ledger.",
+                          "Maximum number of service requests that an MQTT gateway combines into "
+                          "one batch. The gateway submits the batch to the ledger as a single "
+                          "request, and all senders get the same response. A batch contains either "
+                          "applications' requests for one service, or messages that match one rule "
+                          "of platform.gateways.topics. 1: no batching.",
                           UintegerValue(1),
                           MakeUintegerAccessor(&PlatformGateway::m_batchSize),
                           MakeUintegerChecker<uint32_t>(1, 100'000))
             .AddAttribute("BatchTimeout",
-                          "Maximum time that a call waits at an MQTT gateway for further calls to "
-                          "fill its batch (see platform.gateways.batchSize).",
+                          "Maximum time that an MQTT gateway waits for a batch to fill, measured "
+                          "from the batch's first request (see platform.gateways.batchSize).",
                           TimeValue(Seconds(1)),
                           MakeTimeAccessor(&PlatformGateway::m_batchTimeout),
                           MakeTimeChecker(Time()))

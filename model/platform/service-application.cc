@@ -29,7 +29,8 @@ ServiceApplication::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<ServiceApplication>()
             .AddAttribute("ResponseTimeout",
-                          "Timeout for the response to a request. Source: the sample application "
+                          "Timeout for each attempt of a request, from the lookup of the service "
+                          "until the application has the response. Source: the sample application "
                           "parrot in nexus-lab/iot-service-blockchain-samples.",
                           TimeValue(Seconds(60)),
                           MakeTimeAccessor(&ServiceApplication::m_responseTimeout),

@@ -25,9 +25,10 @@ CaliperRow::Describe()
         Column("Succ", &Row::succeeded, "", "Number of successful transactions."),
         Column("Fail", &Row::failed, "", "Number of failed transactions."),
         Column("Asked Rate (TPS)", &Row::askedRate, "1/s",
-            "Target send rate of the round's rate controller. Caliper's own report does not have "
-            "this column. Empty for the controller replay-rate and for controllers that react to "
-            "responses (fixed-load, maximum-rate, closed-loop)."),
+            "Target send rate of the round's rate controller, or its mean if the target varies. "
+            "Caliper's own report does not have this column. Empty for the controller replay-rate, "
+            "for plug-ins, and for controllers that react to responses (fixed-load, maximum-rate, "
+            "closed-loop)."),
         Column("Send Rate (TPS)", &Row::sendRate, "1/s",
             "Number of transactions (Succ + Fail), divided by the time from the creation of the "
             "first transaction to the creation of the last."),

@@ -46,10 +46,10 @@ WorkloadRun::GetTypeId()
             .AddConstructor<WorkloadRun>()
             .AddAttribute("LoopTime",
                           "CPU time of one iteration of a load-generating worker's event loop [s]. "
-                          "In each iteration, the worker passes one transaction to a Fabric "
-                          "client. This time excludes the client's own work on the transaction. "
-                          "The default is an estimate for an iteration of the Node.js event loop "
-                          "that does almost no work.",
+                          "In each iteration, the worker passes one transaction (or one batch, see "
+                          "txPerTurn) to its Fabric clients. This time excludes the client's own "
+                          "work on the transaction. The default is an estimate for an iteration of "
+                          "the Node.js event loop that does almost no work.",
                           TimeValue(MicroSeconds(10)),
                           MakeTimeAccessor(&WorkloadRun::m_loopTime),
                           MakeTimeChecker(NanoSeconds(1)))

@@ -120,7 +120,7 @@ FabricPeer::GetTypeId()
             .AddAttribute(
                 "Gossip",
                 "Whether peers use gossip. Without gossip, a peer's gateway service does not know "
-                "the ledger heights of other peers.",
+                "the ledger heights of other peers, and endorsers cannot distribute private data.",
                 BooleanValue(true),
                 MakeBooleanAccessor(&FabricPeer::isGossipEnabled),
                 MakeBooleanChecker())

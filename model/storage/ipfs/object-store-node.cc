@@ -203,8 +203,8 @@ ObjectStoreNode::AddStorage(TypeId tid)
                       MakeUintegerChecker<uint64_t>())
         .AddAttribute(
             "EnableGc",
-            "Whether a node garbage-collects unpinned blocks when its storage fills up (as in the "
-            "IPFS implementation Kubo: ipfs daemon --enable-gc).",
+            "Whether a node garbage-collects unpinned blocks when its blocks exceed 90 % of "
+            "storageMax (as in the IPFS implementation Kubo: ipfs daemon --enable-gc).",
             BooleanValue(false),
             MakeBooleanAccessor(&ObjectStoreNode::m_enableGc),
             MakeBooleanChecker())

@@ -99,9 +99,10 @@ StreamServer::GetTypeId()
                           MakeUintegerAccessor(&StreamServer::m_queue),
                           MakeUintegerChecker<uint32_t>(4))
             .AddAttribute("TokenLifetime",
-                          "How long a viewer's access token is valid. The default of one year "
-                          "approximates tokens that never expire, as in crystalball, the video "
-                          "streaming sample in nexus-lab/iot-service-blockchain-samples.",
+                          "How long a viewer's access token is valid. A token can be used only "
+                          "once. The default of one year approximates tokens that never expire, as "
+                          "in crystalball, the video streaming sample in "
+                          "nexus-lab/iot-service-blockchain-samples.",
                           TimeValue(Days(365)),
                           MakeTimeAccessor(&StreamServer::m_tokenLifetime),
                           MakeTimeChecker(Time()))
