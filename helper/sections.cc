@@ -74,7 +74,9 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             "first. Use the same metric names as in a condition of 'require' or of the command "
             "iot-ledger find, such as p95 latency. Default: latency and throughput. The default "
             "becomes loss (the failure rate) and latency if the scenario has faults, or if at "
-            "least 1 % of the transactions in a workload round fail.").Optional().NotSwept(),
+            "least 1 % of the transactions in a workload round fail. The same applies if messages "
+            "are lost in a scenario with batteries, or if a device goes to sleep before it has "
+            "delivered its messages.").Optional().NotSwept(),
         Own("require", Form::TEXT, "",
             "A condition that every run has to meet, such as p95 latency < 1s and loss < 0.1%. If "
             "a run does not meet the condition, the exit code is 1. The value none removes a "
@@ -110,10 +112,10 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             "Affected node, or a list of nodes such as [orderer1, peer1.org2]. A list creates one "
             "fault per entry. A wildcard pattern (peer*.org3), a role (peer) or the name of a "
             "device group selects all matching nodes that support this type of fault. If the "
-            "wildcard pattern of a crash or stop fault matches peers or orderers, the fault "
-            "affects only these, and skips any other matching nodes. The value leader selects the "
-            "leading orderer at the time of the fault. The name of a site (see "
-            "network.topology.sites) selects all nodes at that site.")
+            "wildcard pattern of a crash or stop fault matches any peers or orderers, the fault "
+            "affects only those peers and orderers. The value leader selects the leading orderer "
+            "at the time of the fault. The name of a site (see network.topology.sites) selects all "
+            "nodes at that site.")
             .As(Shape::NAMES),
         Own("faults[].from", Form::TEXT, "",
             "For a partition fault: the nodes on the other side of the partition from "
@@ -139,9 +141,9 @@ DescribeScenario(const std::vector<SectionDescription>& others)
     {
         section.events.push_back({fault + "-missed",
                                   "The fault " + fault +
-                                      " was not injected: the run ended before the fault was due, "
-                                      "or the fault had no target. The column detail gives the "
-                                      "reason."});
+                                      " did not take effect: the run ended before the fault was "
+                                      "due, or there was nothing for the fault to affect. The "
+                                      "column detail gives the reason."});
     }
     section.isAskedFor = [](const ScenarioValue&) { return true; };
     section.checkParts = [](const ScenarioValue& scenario, const ScenarioParts& parts) {

@@ -101,8 +101,9 @@ DescribeDevices()
             "section, the run time is measured from when its applications begin to send requests.")
             .AtLeast(NanoSeconds(1)),
         Own("devices.startSpread", Form::TIME, "1s",
-            "Each device connects and starts its program at a random time, drawn uniformly between "
-            "0 and this value."),
+            "Each device connects after a random delay, drawn uniformly between 0 and this value. "
+            "Its program starts after the same delay, measured from the start of devices.duration, "
+            "but not before the first connection attempt has succeeded or failed."),
         Own("devices.*.program", Form::TEXT, "",
             "Program (a plug-in) that each device of the group runs. If you run the scenario from "
             "a Python script, you can omit this key and pass the program as an argument.")
@@ -116,7 +117,8 @@ DescribeDevices()
         Own("devices.*.keys", Form::FLAG, "true",
             "Whether the devices take part in key verification, if the scenario has a "
             "keyVerification section. Devices that take part have key pairs, answer other devices' "
-            "verification requests, and can verify keys."),
+            "verification requests, and can verify keys. The devices never take part if the "
+            "verification strategy is ledger."),
         Own("devices.*.ledger", Form::FLAG, "true",
             "Whether the devices are Fabric clients that can call the ledger. This key applies if "
             "the scenario has a fabric or platform section."),

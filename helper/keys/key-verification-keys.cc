@@ -76,8 +76,9 @@ DescribeKeyVerification()
             .OrOwn(OWN_VERIFICATIONS.kind),
         Structure("keyVerification.pairs", Shape::OWN, "a list of pairs",
             "List of pairs, each with a sending device and its recipient. Each round (one key "
-            "verification and the data sent after it) uses the next pair in the list. With the "
-            "protocol sscp, each pair is a sender and a topic. Default: random pairs."),
+            "verification and the data sent after it) uses the next pair in the list; after the "
+            "last pair, the list starts again. With the protocol sscp, each pair is a sender and a "
+            "topic. Default: random pairs."),
         Structure("keyVerification.topics", Shape::LIST,
             "a list of topics such as [{ name: A, subscribers: [1, 2] }], or count and "
             "subscribersPerTopic",
@@ -119,7 +120,9 @@ DescribeKeyVerification()
         Own("faults[].devices", Form::TEXT, "",
             "For a compromise fault: how many devices are compromised, as a number (12) or a "
             "percentage (30%). A compromised device confirms every key that it is asked to verify "
-            "(it answers Check). For a sybil fault: the number of fake devices."),
+            "(it answers Check). The compromised devices are chosen at random among those that no "
+            "fault names. For a sybil fault: the number of fake devices, or a percentage of the "
+            "number of real devices."),
         Own("faults[].broker", Form::FLAG, "false",
             "For a compromise fault: whether the broker is compromised. A compromised broker "
             "distributes the attacker's public key in place of a device's public key."),
@@ -182,7 +185,9 @@ DescribeKeyVerification()
             "A key verification found that the sender's copy of a public key differs from another "
             "copy."},
         {"answer-missing",
-            "A device did not answer a key verification request before the timeout."},
+            "A device did not answer a key verification request before the timeout. The column "
+            "node names the sender of the request, and the column detail names the device that did "
+            "not answer."},
         {"undeliverable",
             "Data could not be sent or did not arrive, or a device tried to subscribe to an "
             "unknown topic."},
@@ -190,8 +195,8 @@ DescribeKeyVerification()
             "The device was about to encrypt data with a false copy of the recipient's public key. "
             "Key verification failed, so the data was not sent."},
         {"tampered-send-missed",
-            "The device sent data that it had encrypted with a false copy of the recipient's "
-            "public key."},
+            "The device was about to encrypt data with a false copy of the recipient's public key, "
+            "and key verification did not detect the false key."},
         {"eavesdropped", "The attacker decrypted data."},
         {"request-refused",
             "The broker refused this client's request in the key verification protocol SSCP.", {
@@ -203,10 +208,11 @@ DescribeKeyVerification()
         {"sybil-refused",
             "The broker refused the connection of the attacker or of one of its fake devices."},
         {"flood-accepted",
-            "The broker accepted all messages of a flood (denial-of-service) attack."},
+            "The messages or connections of a flood (denial-of-service) attack reached the broker, "
+            "and none of the attacker's connections was refused or cut off."},
         {"flood-refused",
-            "The broker refused the connection of a flooding attacker, or refused messages that "
-            "the attacker sent."},
+            "A connection of a flooding attacker was refused or cut off, or none of the attacker's "
+            "messages or connections reached the broker."},
         {"revoked-certificate-accepted",
             "The broker admitted an attacker with a revoked certificate."},
         {"revoked-certificate-refused",
@@ -234,7 +240,8 @@ OperationRow::Describe()
         "device_s) add up to the latency exactly. The stages are measured along the operation's "
         "critical path, which is the chain of messages that finished last.", {
         Column("run", &Row::run, "", "Number of the run."),
-        Column("protocol", &Row::protocol, "", "Key verification protocol: mtp or sscp."),
+        Column("protocol", &Row::protocol, "", "Key verification protocol: sscp if the operation "
+            "concerns a topic, and mtp otherwise, including for attacks."),
         Column("operation", &Row::operation, "",
             "Type of the operation: register (a device registers its public key), pubcheck (a "
             "sender verifies a key), datasend (a sender sends encrypted data), topic-register, "
@@ -247,9 +254,10 @@ OperationRow::Describe()
             "The device or topic that the operation concerns; the word all means all devices. For "
             "an attack, this column names the victim."),
         Column("devices", &Row::devices, "",
-            "Number of devices that take part, including the source. For the operation "
-            "topic-register, this column counts the devices to which the broker announces the "
-            "topic's key."),
+            "Number of devices that take part, including the source; 0 for an attack. For the "
+            "operations pubcheck and datasend, this column counts all devices, even if the sender "
+            "asks only some of them. For the operation topic-register, this column counts the "
+            "devices to which the broker announces the topic's key."),
         Column("start_s", &Row::start, "s", "When the operation started."),
         Column("end_s", &Row::end, "s", "When the operation ended."),
         Column("latency_s", &Row::latency, "s", "Time from start_s to end_s; 0 for an attack."),

@@ -56,9 +56,10 @@ DescribeMqtt()
         Own("mqtt.mosquitto", Form::CHOICE, "2.0.11",
             "The mosquitto release that the broker emulates. Before 2.0.13, each acknowledgement "
             "makes the broker send a batch of up to mqtt.maxInflightMessages queued messages, even "
-            "if others are still in flight. Before 2.0.13, in-flight messages also count toward "
-            "the limit of a client's queue. Before 2.0.21, the broker checks for keep-alive "
-            "timeouts only every 6 s.").WithChoices({"2.0.11", "2.0.12", "2.0.13",
+            "if others are still in flight (unless the client has sent a Receive Maximum). Before "
+            "2.0.13, in-flight messages also count toward the limit of a client's queue. Before "
+            "2.0.21, the broker checks for keep-alive timeouts only "
+            "every 6 s.").WithChoices({"2.0.11", "2.0.12", "2.0.13",
             "2.0.14", "2.0.15", "2.0.16", "2.0.17", "2.0.18", "2.0.19", "2.0.20", "2.0.21",
             "2.0.22"}),
         Attribute("mqtt.redispatchShared", "MqttBroker", "RedispatchShared"),
@@ -71,7 +72,8 @@ DescribeMqtt()
             "max_keepalive). If an MQTT 5 client requests a longer interval, or no keep-alive, the "
             "broker tells it to use this maximum. If an MQTT 3.1.1 client makes such a request, "
             "mosquitto 2.0.11 accepts the client's value, but later releases refuse the connection "
-            "(see mqtt.mosquitto). 0: no limit. Default: 65535 s, for MQTT 5 clients only."),
+            "(see mqtt.mosquitto). 0: no limit. By default, the limit is 65535 s for MQTT 5 "
+            "clients, and MQTT 3.1.1 clients have no limit."),
         Structure("mqtt.users", Shape::LIST,
             "a list of users such as [{ name: plant, password: secret, nodes: '*' }]",
             "User accounts of all brokers, as in mosquitto's password_file. Without users, the "
@@ -111,7 +113,9 @@ DescribeMqtt()
         Structure("mqtt.acl", Shape::LIST,
             "a list of rules such as [{ topic: 'plant/%c', access: write }]",
             "Access control list of all brokers, as in mosquitto's acl_file. If the list has any "
-            "rule, clients may publish and receive only what a rule allows.").Optional(),
+            "rule, clients may publish and receive only what a rule allows. The rules for a "
+            "client's user, or for anonymous clients, take precedence over the rules for all "
+            "clients. Among rules of the same kind, deny takes precedence.").Optional(),
         Own("mqtt.acl[].topic", Form::TEXT, "",
             "Topic filter to which the rule applies. In a rule for all clients, %c stands for the "
             "client identifier and %u for the user name.").Required(),
@@ -170,7 +174,8 @@ DescribeMqtt()
             "A client violated the MQTT protocol, and the broker closed its connection.", {
             {"peer", "The client. Empty if the client has no client identifier yet."},
             {"cause", "The violation."}}},
-        {"refused", "An MQTT broker refused a client or its request.", {
+        {"refused", "An MQTT broker refused a client's connection. Refusals that the events denied "
+            "and rate-limited report do not produce this event.", {
             {"peer", "The client. Empty if the client has no client identifier yet."},
             {"cause", "The reason."}}},
         {"denied",
@@ -190,13 +195,13 @@ DescribeMqtt()
                 "What happened and the key of the limit, such as dropped by "
                 "mqtt.rateLimit.publishes."}}},
         {"message-dropped",
-            "A broker or bridge dropped a message because its queue was full. The first ten drops "
-            "for each recipient have a row each, and a final row counts the remaining drops. The "
-            "same event also reports QoS 0 messages that a disconnected client or bridge "
-            "dropped.", {
+            "A broker or bridge dropped a message because the recipient's queue was full. A broker "
+            "also drops a message that has expired, or that exceeds the recipient's maximum packet "
+            "size. The first ten drops for each recipient have a row each, and a final row counts "
+            "the remaining drops. The same event also reports QoS 0 messages that a disconnected "
+            "client or bridge dropped.", {
             {"peer",
-                "The recipient whose queue was full. Empty for messages dropped "
-                "while disconnected."},
+                "The intended recipient. Empty for messages dropped while disconnected."},
             {"count", "Number of messages."}}},
         {"backlog-overflow",
             "The broker's listen backlog was full during the run, so TCP segments of connecting "

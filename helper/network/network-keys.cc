@@ -70,7 +70,7 @@ DescribeNetwork()
             .As(Shape::PROFILE).MayStandAlone(),
         Own("network.link.downRate", Form::RATE, "",
             "Downlink data rate, from the switch to the node. Default: the same as "
-            "network.link.rate."),
+            "network.link.rate, unless both rates come from the link profile."),
         Attribute("network.link.jitter", "Radio", "Jitter").Optional(),
         Attribute("network.link.duty", "Radio", "Duty").Optional(),
         Attribute("network.link.wakeTime", "Radio", "WakeTime").Optional(),
@@ -112,7 +112,8 @@ DescribeNetwork()
         Attribute("network.tcp.dataRetries", "TcpTransport", "DataRetries"),
         Structure("network.links", Shape::LIST,
             "a list of links such as [{ nodes: device*, profile: wifi }]",
-            "Overrides the link settings of selected nodes. Later entries override earlier ones."),
+            "Overrides the link settings of selected nodes. Later entries override earlier ones. "
+            "An entry without a profile changes only the settings that it lists."),
         Structure("network.links[].nodes", Shape::NODES, globs,
             "Nodes to which these link settings apply, given as names, wildcard patterns or roles "
             "(such as peer). To select a group of devices from the scenario's devices section, "
@@ -124,7 +125,8 @@ DescribeNetwork()
             "wired link.").As(Shape::PROFILE),
         Own("network.links[].downRate", Form::RATE, "",
             "Downlink data rate, from the switch to each of the selected nodes. Default: the same "
-            "as the link's uplink rate (network.links[].rate)."),
+            "as network.links[].rate if the entry sets that key. Otherwise, the value comes from "
+            "the entry's profile, or the nodes keep their downlink rate."),
         Attribute("network.links[].jitter", "Radio", "Jitter").Optional(),
         Attribute("network.links[].duty", "Radio", "Duty").Optional(),
         Attribute("network.links[].wakeTime", "Radio", "WakeTime").Optional(),
@@ -157,10 +159,12 @@ DescribeNetwork()
         Attribute("crypto.execution", "Crypto", "Execution").WithChoices({"real", "modelled"}),
         Structure("hosts", Shape::NAMED, "a map of hosts by name",
             "Hosts (machines) that the nodes run on. An entry that is named after a role, such as "
-            "device or broker, applies to all nodes with that role."),
+            "device or broker, applies to all nodes with that role, except those that another "
+            "entry lists in hosts.*.nodes."),
         Structure("hosts.*.nodes", Shape::NODES, globs,
-            "Nodes that run on this host, given as names or wildcard patterns. Omit this key if "
-            "the host is named after a role, such as broker.").Optional(),
+            "Nodes to which this entry applies, given as names, wildcard patterns or roles. Each "
+            "node gets its own machine unless hosts.*.shared is true. Omit this key if the entry "
+            "is named after a role, such as broker.").Optional(),
         Own("hosts.*.profile", Form::TEXT, "",
             "Crypto profile of the host, which lists the CPU time of each cryptographic operation. "
             "Default: crypto.profile.").As(Shape::PROFILE),
@@ -291,8 +295,8 @@ HandshakeRow::Describe()
             "Kind of handshake: full, resumed (with a session ticket) or failed."),
         Column("start_s", &Row::start, "s", "When the client started its last attempt to connect."),
         Column("latency_s", &Row::latency, "s",
-            "Time from start_s until the broker accepted the client, including TCP's handshake. "
-            "Empty if the handshake failed."),
+            "Time from start_s until the broker completed the TLS handshake, including the TCP "
+            "handshake. Empty if the handshake failed."),
         Column("rx_bytes", &Row::received, "B",
             "Bytes of the TLS records that the broker received, including session tickets. Empty "
             "if the handshake failed."),

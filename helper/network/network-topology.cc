@@ -59,8 +59,9 @@ NetworkTopology::GetTypeId()
                           MakeUintegerChecker<uint32_t>(1))
             .AddAttribute("TrunkRate",
                           "Data rate of a trunk (a backbone link). Trunks connect switches to each "
-                          "other. Trunks also connect MQTT brokers, gateways and the nodes of "
-                          "traffic.subscribers to their switch.",
+                          "other. Trunks also connect MQTT brokers, MQTT gateways "
+                          "(platform.gateways) and the nodes of traffic.subscribers to their "
+                          "switch.",
                           DataRateValue(DataRate("10Gbps")),
                           MakeDataRateAccessor(&NetworkTopology::m_trunkRate),
                           MakeDataRateChecker())

@@ -46,14 +46,16 @@ TlsProvisioning::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<TlsProvisioning>()
             .AddAttribute("Certificate",
-                          "Key and signature algorithm of the certificates: ecdsa-p256, rsa-2048, "
-                          "or the post-quantum ml-dsa-44, ml-dsa-65 or ml-dsa-87.",
+                          "Key and signature algorithm of the certificates of MQTT brokers and "
+                          "clients: ecdsa-p256, rsa-2048, or the post-quantum ml-dsa-44, ml-dsa-65 "
+                          "or ml-dsa-87. Fabric nodes always use ECDSA.",
                           StringValue("ecdsa-p256"),
                           MakeStringAccessor(&TlsProvisioning::m_certificate),
                           MakeStringChecker())
             .AddAttribute("Chain",
-                          "Length of the certificate chain that an endpoint presents: its own "
-                          "certificate, plus those of intermediate certificate authorities.",
+                          "Length of the certificate chain that an MQTT broker or client presents: "
+                          "its own certificate, plus those of intermediate certificate "
+                          "authorities.",
                           UintegerValue(2),
                           MakeUintegerAccessor(&TlsProvisioning::m_chain),
                           MakeUintegerChecker<uint32_t>(1, 8));

@@ -53,8 +53,9 @@ DescribeResults()
             {"seconds", "Duration of the shutdown."}}},
         {"restart", "The node's programs started again."},
         {"connection-lost",
-            "The node lost a connection. Only a node's first ten lost connections get a row each; "
-            "one final summary row counts the rest.", {
+            "The node lost a connection, or failed to establish one. Further failed attempts to "
+            "restore that connection are not counted. Only a node's first ten lost connections get "
+            "a row each; one final summary row counts the rest.", {
             {"peer",
                 "The other end: a broker, an MQTT client, or a server as host:port. Empty in the "
                 "node's summary row."},
@@ -62,7 +63,8 @@ DescribeResults()
                 "Number of lost connections after the first ten. Empty except in the node's "
                 "summary row."},
             {"cause", "Why the connection was lost. Empty in the node's summary row."}}},
-        {"connection-restored", "The node has re-established a lost connection.", {
+        {"connection-restored", "The node has re-established a lost connection. The event is "
+            "written only if the loss has its own row (the event connection-lost).", {
             {"peer", "The other end of the connection, as in the event connection-lost."}}},
         {"given-up",
             "The simulation stopped waiting for something, because a timeout expired or a limit "
@@ -151,8 +153,9 @@ BatteryRow::Describe()
     // clang-format off
     static const auto table = DescribeTable("battery", ResultTable::Join::APPEND,
         "One row per battery (hosts.*.battery), with the battery life and the mean power from "
-        "which it is extrapolated. The power is averaged over a measurement period, which excludes "
-        "the startup of most nodes.", {
+        "which it is extrapolated. The power is averaged over a measurement period (the columns "
+        "begin_s and measured_s). That period excludes the startup, unless the scenario has only "
+        "key verification.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("host", &Row::host, "",
             "Name of the host that has the battery, as given under the scenario key hosts."),
@@ -208,8 +211,8 @@ BatteryRow::Describe()
             "cycle is unknown, as for a subscriber or a device program."),
         Column("keep_alives", &Row::keepAlives, "",
             "Number of MQTT keep-alive intervals in measured_s. Empty if the node sends no "
-            "keep-alive pings, or if it sends the same number of pings in every cycle of "
-            "its traffic."),
+            "keep-alive pings, if it uses deep sleep, or if it sends the same number of pings in "
+            "every cycle of its traffic."),
     });
     // clang-format on
     return table;
@@ -222,8 +225,8 @@ LoadRow::Describe()
     // clang-format off
     static const auto table = DescribeTable("load", ResultTable::Join::BUSIEST,
         "One row per combination of sampling interval, kind of resource and node role (such as "
-        "peer or broker). Each row summarizes all nodes with that role. Idle resources have no "
-        "row.", {
+        "peer or broker). Each row summarizes all nodes with that role. The sampling interval "
+        "starts at results.interval, and grows during a long run. Idle resources have no row.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("begin_s", &Row::begin, "s", "Start of the sampling interval."),
         Column("time_s", &Row::time, "s", "End of the sampling interval."),
@@ -240,8 +243,9 @@ LoadRow::Describe()
             "cell's name."),
         Column("role", &Row::role, "", "Role of the nodes."),
         Column("node", &Row::node, "",
-            "The node of this role with the highest utilization during the sampling interval. "
-            "Empty if no node was busy."),
+            "The node of this role with the highest utilization during the sampling interval. For "
+            "the CPU or disk of a shared machine, the cell contains the machine's name. Empty if "
+            "no node was busy."),
         Column("busy", &Row::busy, "", "Utilization of the resource at the busiest node, from 0 to "
                                        "1."),
         Column("queue", &Row::queue, "",
@@ -250,7 +254,8 @@ LoadRow::Describe()
             "Queueing delay at the node named in the column queue. For a core, disk or link, the "
             "delay is how long a new task or packet would have to wait, even if that wait extends "
             "past the end of the run. For a broker's message queues (the kinds inbox, throttle and "
-            "outbox), the delay is the age of the oldest message."),
+            "outbox) and for a Wi-Fi channel, the delay is the age of the oldest message or "
+            "packet."),
     });
     // clang-format on
     return table;

@@ -159,7 +159,8 @@ GuestRow::Describe()
                                            "to. The cell contains the word real if the connection "
                                            "was forwarded to a real broker."),
         Column("opened_s", &Row::opened, "s", "When the connection was opened."),
-        Column("ended_s", &Row::ended, "s", "When the connection ended."),
+        Column("ended_s", &Row::ended, "s", "When the connection ended, or the end of the run if "
+            "the connection was still open."),
         Column("end", &Row::end, "",
             "How the connection ended: closed (by the real program), closed-by-simulation, "
             "refused, timed-out, crashed (the node that stands in for the program crashed), "

@@ -85,22 +85,23 @@ MqttBroker::GetTypeId()
                 "PacketCost",
                 "CPU time for the broker to process and answer a client's packet. The default "
                 "value already includes the CPU time of socket calls. On a slow host "
-                "(hosts.*.profile), the socket calls alone can take longer than the default value; "
-                "their time then replaces the default. If you set this key, the simulator adds the "
-                "CPU time of socket calls to your value. The default is 1/37,000 s (the time to "
-                "receive and deliver a message) minus 1/81,000 s (the time to deliver it). Source: "
-                "EMQX, 'Open MQTT Benchmarking Comparison: MQTT Brokers in 2023', in which "
-                "Mosquitto 2.0.15 on AWS c5.4xlarge, with QoS 1 and 16 B payloads, saturates at "
-                "37,000 messages/s point to point and at 81,000 messages/s in a fan-out.",
+                "(hosts.*.profile), the socket calls alone can take longer than the default value. "
+                "The broker then spends only the time of the socket calls. If you set another "
+                "value, the simulator adds the CPU time of socket calls to your value. The default "
+                "is 1/37,000 s (the time to receive and deliver a message) minus 1/81,000 s (the "
+                "time to deliver it). Source: EMQX, 'Open MQTT Benchmarking Comparison: MQTT "
+                "Brokers in 2023', in which Mosquitto 2.0.15 on AWS c5.4xlarge, with QoS 1 and 16 "
+                "B payloads, saturates at 37,000 messages/s point to point and at 81,000 "
+                "messages/s in a fan-out.",
                 TimeValue(NanoSeconds(MqttCostModel::PUBLISHED_PACKET)),
                 MakeTimeAccessor(&MqttBroker::m_packetCost),
                 MakeTimeChecker(Time(0)))
             .AddAttribute("DeliveryCost",
                           "CPU time for the broker to send a PUBLISH to one subscriber and process "
                           "its PUBACK. The default includes the CPU time of socket calls. If you "
-                          "set this key, the simulator adds the CPU time of socket calls to your "
-                          "value. The default is 1/81,000 s, from the EMQX benchmark that is cited "
-                          "for mqtt.packetCost.",
+                          "set another value, the simulator adds the CPU time of socket calls to "
+                          "your value. The default is 1/81,000 s, from the EMQX benchmark that is "
+                          "cited for mqtt.packetCost.",
                           TimeValue(NanoSeconds(MqttCostModel::PUBLISHED_DELIVERY)),
                           MakeTimeAccessor(&MqttBroker::m_deliveryCost),
                           MakeTimeChecker(Time(0)))
@@ -159,8 +160,10 @@ MqttBroker::GetTypeId()
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute("MaxQueuedMessages",
                           "Maximum number of QoS 1 and 2 messages queued for a client; additional "
-                          "messages are dropped. The broker also drops QoS 0 messages for a client "
-                          "while the number of packets waiting to be written to its socket is at "
+                          "messages are dropped. While the client is connected, the limit is "
+                          "higher by the size of the client's in-flight window (see "
+                          "mqtt.mosquitto). The broker also drops QoS 0 messages for a client "
+                          "while the number of packets that wait to be sent to that client is at "
                           "this limit. 0: no limit. Source: mosquitto 2.0, max_queued_messages.",
                           UintegerValue(1000),
                           MakeUintegerAccessor(&MqttBroker::m_maxQueued),

@@ -548,9 +548,9 @@ MqttClient::AddConnection(TypeId tid)
                       MakeAddressChecker())
         .AddAttribute(
             "NoDelay",
-            "true: small messages are sent immediately (TCP_NODELAY). false: Nagle's algorithm "
-            "delays a small message until the previous data is acknowledged. mosquitto and "
-            "libmosquitto use Nagle's algorithm by default.",
+            "true: MQTT clients and brokers send small messages immediately (TCP_NODELAY). false: "
+            "Nagle's algorithm delays a small message until the previous data is acknowledged. "
+            "mosquitto and libmosquitto use Nagle's algorithm by default.",
             BooleanValue(true),
             MakeBooleanAccessor(&MqttClient::m_noDelay),
             MakeBooleanChecker())
@@ -602,11 +602,12 @@ MqttClient::AddConnection(TypeId tid)
         .AddAttribute("ReconnectDelay",
                       "Initial delay before a client reconnects. The delay doubles with each "
                       "attempt, up to mqtt.maxReconnectDelay, and is reset once a connection has "
-                      "been up for 30 s. 0: the client does not reconnect. A client never "
-                      "reconnects after the broker has refused it permanently, or after another "
-                      "client has taken over its session. The default delays are those of "
-                      "paho.mqtt.python 1.6 (client.py, reconnect_delay_set); resetting the delay "
-                      "after 30 s of connection is taken from aws-c-mqtt (mqtt5_utils.h).",
+                      "been up for 30 s. 0: the client does not reconnect. A client does not "
+                      "reconnect automatically after the broker has refused it permanently, or "
+                      "after another client has taken over its session. The default delays are "
+                      "those of paho.mqtt.python 1.6 (client.py, reconnect_delay_set); resetting "
+                      "the delay after 30 s of connection is taken from aws-c-mqtt "
+                      "(mqtt5_utils.h).",
                       TimeValue(Seconds(1)),
                       MakeTimeAccessor(&MqttClient::m_reconnectDelay),
                       MakeTimeChecker(Time(0)))

@@ -45,7 +45,8 @@ ArrivalSchedule::GetTypeId()
                           MakeStringChecker())
             .AddAttribute("Interval",
                           "Time between two messages or requests. With poisson arrivals, this "
-                          "value is the mean time between them.",
+                          "value is the mean time between them. With bursts, it is the time "
+                          "between them within a burst.",
                           TimeValue(Seconds(10)),
                           MakeTimeAccessor(&ArrivalSchedule::m_interval),
                           MakeTimeChecker(MicroSeconds(1)))

@@ -113,7 +113,7 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
         "section fabric": {
             "node": "an orderer or leader",
             "fields": "",
-            "help": "An administrator adds a previously removed orderer to the consenters of all channels.",
+            "help": "An administrator adds a previously removed orderer to the consenters of all channels (Raft only).",
         },
     },
     "compromise": {
@@ -152,8 +152,8 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
             "node": "an orderer or leader",
             "fields": "until",
             "help": (
-                "An administrator removes an orderer from the consenters of all channels. The orderer is added "
-                "again at the time given in the field until."),
+                "An administrator removes an orderer from the consenters of all channels (Raft only). The orderer"
+                " is added again at the time given in the field until."),
         },
     },
     "replay": {
@@ -243,7 +243,7 @@ TABLES: dict[str, dict[str, Any]] = {
             "forwarded_s": ("real", "s", "When the broker last sent the reading to the subscriber."),
             "received_s": ("real", "s", "When the subscriber received the reading and began the transaction."),
             "endorsed_s": ("real", "s", "When the subscriber had the endorsements."),
-            "ordered_s": ("real", "s", "When the subscriber had an orderer's acknowledgement."),
+            "ordered_s": ("real", "s", "When the subscriber's Submit call was acknowledged, as in transactions.csv."),
             "committed_s": ("real", "s", "When the subscriber received the commit status."),
             "latency_s": ("real", "s", "Time from sent_s to committed_s. Empty unless the outcome is ok."),
             "outcome": (
@@ -293,8 +293,8 @@ TABLES: dict[str, dict[str, Any]] = {
     "battery": {
         "row": (
             "One row per battery (hosts.*.battery), with the battery life and the mean power from which it is "
-            "extrapolated. The power is averaged over a measurement period, which excludes the startup of most "
-            "nodes."),
+            "extrapolated. The power is averaged over a measurement period (the columns begin_s and measured_s). "
+            "That period excludes the startup, unless the scenario has only key verification."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -357,7 +357,7 @@ TABLES: dict[str, dict[str, Any]] = {
             "keep_alives": (
                 "real", "",
                 "Number of MQTT keep-alive intervals in measured_s. Empty if the node sends no keep-alive pings, "
-                "or if it sends the same number of pings in every cycle of its traffic."),
+                "if it uses deep sleep, or if it sends the same number of pings in every cycle of its traffic."),
         },
     },
     "blocks": {
@@ -368,12 +368,12 @@ TABLES: dict[str, dict[str, Any]] = {
         "columns": {
             "run": ("integer", "", "Number of the run."),
             "channel": ("text", "", "Channel of the block."),
-            "number": ("integer", "", "Block number; block 0 is the channel configuration."),
+            "number": ("integer", "", "Block number. The genesis block (number 0) has no row."),
             "reason": (
                 "text", "",
-                "Why the block was cut: count (it reached MaxMessageCount), bytes (it reached its size limit), "
-                "timeout (the batch timeout expired), oversize (a transaction exceeded PreferredMaxBytes) or "
-                "config (a configuration update)."),
+                "Why the block was cut: count (it reached MaxMessageCount), bytes (the next transaction would not"
+                " fit), timeout (the batch timeout expired), oversize (a transaction exceeded PreferredMaxBytes) "
+                "or config (a configuration update)."),
             "transactions": (
                 "integer", "",
                 "Number of transactions in the block, including invalid ones and those sent by real programs "
@@ -382,7 +382,7 @@ TABLES: dict[str, dict[str, Any]] = {
             "cut_s": ("real", "s", "When the leading orderer cut the block."),
             "agreed_s": ("real", "s", "Earliest time at which any orderer knew that the block had reached consensus."),
             "first_commit_s": ("real", "s", "When the first peer had committed the block."),
-            "last_commit_s": ("real", "s", "When the last peer had committed the block."),
+            "last_commit_s": ("real", "s", "Latest time at which a peer committed the block."),
             "validation_s": (
                 "real", "s",
                 "Time that a peer took to validate the block, averaged over the peers. A real peer reports this "
@@ -406,9 +406,9 @@ TABLES: dict[str, dict[str, Any]] = {
             "Fail": ("integer", "", "Number of failed transactions."),
             "Asked Rate (TPS)": (
                 "real", "1/s",
-                "Target send rate of the round's rate controller. Caliper's own report does not have this column."
-                " Empty for the controller replay-rate and for controllers that react to responses (fixed-load, "
-                "maximum-rate, closed-loop)."),
+                "Target send rate of the round's rate controller, or its mean if the target varies. Caliper's own"
+                " report does not have this column. Empty for the controller replay-rate, for plug-ins, and for "
+                "controllers that react to responses (fixed-load, maximum-rate, closed-loop)."),
             "Send Rate (TPS)": (
                 "real", "1/s",
                 "Number of transactions (Succ + Fail), divided by the time from the creation of the first "
@@ -445,7 +445,10 @@ TABLES: dict[str, dict[str, Any]] = {
             "id": ("integer", "", "Index of the transaction, as in transactions.csv."),
             "attempt": ("integer", "", "Number of the attempt, from 1."),
             "client": ("text", "", "The client that sent the transaction."),
-            "operation": ("text", "", "The operation (a named chaincode call) that the transaction invokes."),
+            "operation": (
+                "text", "",
+                "The operation (a named chaincode call) that the transaction invokes, or the chaincode function "
+                "if the call is not a named operation."),
             "channel": ("text", "", "Channel of the transaction."),
             "block": ("integer", "", "Number of the block that contains this attempt."),
             "code": (
@@ -538,7 +541,10 @@ TABLES: dict[str, dict[str, Any]] = {
             "id": ("integer", "", "Index of the transaction, as in transactions.csv."),
             "attempt": ("integer", "", "Number of the attempt, from 1."),
             "client": ("text", "", "The client that sent the transaction."),
-            "operation": ("text", "", "The operation (a named chaincode call) that the transaction invokes."),
+            "operation": (
+                "text", "",
+                "The operation (a named chaincode call) that the transaction invokes, or the chaincode function "
+                "if the call is not a named operation."),
             "code": (
                 "text", "",
                 "Result code of the attempt, as in transactions.csv. Despite the disagreement, the code can be "
@@ -637,7 +643,9 @@ TABLES: dict[str, dict[str, Any]] = {
                 "The simulated server that the real program connected to. The cell contains the word real if the "
                 "connection was forwarded to a real broker."),
             "opened_s": ("real", "s", "When the connection was opened."),
-            "ended_s": ("real", "s", "When the connection ended."),
+            "ended_s": (
+                "real", "s",
+                "When the connection ended, or the end of the run if the connection was still open."),
             "end": (
                 "text", "",
                 "How the connection ended: closed (by the real program), closed-by-simulation, refused, "
@@ -661,8 +669,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "start_s": ("real", "s", "When the client started its last attempt to connect."),
             "latency_s": (
                 "real", "s",
-                "Time from start_s until the broker accepted the client, including TCP's handshake. Empty if the "
-                "handshake failed."),
+                "Time from start_s until the broker completed the TLS handshake, including the TCP handshake. "
+                "Empty if the handshake failed."),
             "rx_bytes": (
                 "integer", "B",
                 "Bytes of the TLS records that the broker received, including session tickets. Empty if the "
@@ -680,7 +688,8 @@ TABLES: dict[str, dict[str, Any]] = {
     "load": {
         "row": (
             "One row per combination of sampling interval, kind of resource and node role (such as peer or "
-            "broker). Each row summarizes all nodes with that role. Idle resources have no row."),
+            "broker). Each row summarizes all nodes with that role. The sampling interval starts at "
+            "results.interval, and grows during a long run. Idle resources have no row."),
         "join": "busiest",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -700,16 +709,16 @@ TABLES: dict[str, dict[str, Any]] = {
             "role": ("text", "", "Role of the nodes."),
             "node": (
                 "text", "",
-                "The node of this role with the highest utilization during the sampling interval. Empty if no "
-                "node was busy."),
+                "The node of this role with the highest utilization during the sampling interval. For the CPU or "
+                "disk of a shared machine, the cell contains the machine's name. Empty if no node was busy."),
             "busy": ("real", "", "Utilization of the resource at the busiest node, from 0 to 1."),
             "queue": ("text", "", "The node with the longest queueing delay at time_s. Empty if nothing waited."),
             "wait_s": (
                 "real", "s",
                 "Queueing delay at the node named in the column queue. For a core, disk or link, the delay is how"
                 " long a new task or packet would have to wait, even if that wait extends past the end of the "
-                "run. For a broker's message queues (the kinds inbox, throttle and outbox), the delay is the age "
-                "of the oldest message."),
+                "run. For a broker's message queues (the kinds inbox, throttle and outbox) and for a Wi-Fi "
+                "channel, the delay is the age of the oldest message or packet."),
         },
     },
     "messages": {
@@ -749,7 +758,10 @@ TABLES: dict[str, dict[str, Any]] = {
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
-            "protocol": ("text", "", "Key verification protocol: mtp or sscp."),
+            "protocol": (
+                "text", "",
+                "Key verification protocol: sscp if the operation concerns a topic, and mtp otherwise, including "
+                "for attacks."),
             "operation": (
                 "text", "",
                 "Type of the operation: register (a device registers its public key), pubcheck (a sender verifies"
@@ -765,8 +777,10 @@ TABLES: dict[str, dict[str, Any]] = {
                 "this column names the victim."),
             "devices": (
                 "integer", "",
-                "Number of devices that take part, including the source. For the operation topic-register, this "
-                "column counts the devices to which the broker announces the topic's key."),
+                "Number of devices that take part, including the source; 0 for an attack. For the operations "
+                "pubcheck and datasend, this column counts all devices, even if the sender asks only some of "
+                "them. For the operation topic-register, this column counts the devices to which the broker "
+                "announces the topic's key."),
             "start_s": ("real", "s", "When the operation started."),
             "end_s": ("real", "s", "When the operation ended."),
             "latency_s": ("real", "s", "Time from start_s to end_s; 0 for an attack."),
@@ -852,14 +866,20 @@ TABLES: dict[str, dict[str, Any]] = {
             "One row per service request, in order of completion, with a timestamp for each stage. A timestamp is"
             " empty if the request did not reach that stage. If a request does not pass through an MQTT gateway, "
             "the timestamps broker_s, gateway_s and forwarded_s all equal start_s. A request that is retried at "
-            "another device gets a new row."),
+            "another device gets a new row; if it passes through an MQTT gateway, only the last attempt has a "
+            "row."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
-            "id": ("text", "", "UUID of the request."),
+            "id": (
+                "text", "",
+                "UUID of the request. Requests that an MQTT gateway combined into a batch have the same UUID."),
             "application": ("text", "", "The node that sent the request: an application, an MQTT gateway or a device."),
-            "provider": ("text", "", "The device to which the request was sent. Empty if no device was found."),
-            "service": ("text", "", "Name of the requested service. Empty if the request was not sent to any device."),
+            "provider": (
+                "text", "",
+                "The device to which the request was addressed. The cell can be empty if an MQTT gateway never "
+                "forwarded the request."),
+            "service": ("text", "", "Name of the requested service. Empty if the column provider is empty."),
             "attempt": ("integer", "", "Number of the attempt, from 1."),
             "start_s": ("real", "s", "When the application started the request."),
             "broker_s": ("real", "s", "When the MQTT broker received the application's call."),
@@ -869,21 +889,40 @@ TABLES: dict[str, dict[str, Any]] = {
                 "real", "s",
                 "When the application, or its MQTT gateway, had found the service in the ledger's service "
                 "registry."),
-            "stored_s": ("real", "s", "When the request's off-chain data, if any, had been stored."),
+            "stored_s": (
+                "real", "s",
+                "When the request's off-chain data had been stored. Without such data, equal to queried_s."),
             "requested_s": ("real", "s", "When the endorsed request was submitted for ordering."),
-            "request_ordered_s": ("real", "s", "When the orderers had agreed on the request's block."),
-            "request_committed_s": ("real", "s", "When the first peer committed the request's block."),
-            "request_notified_s": ("real", "s", "When the device received the request's chaincode event."),
-            "request_fetched_s": ("real", "s", "When the device had read the request from the ledger."),
-            "retrieved_s": ("real", "s", "When the device had fetched and verified the off-chain data."),
+            "request_ordered_s": (
+                "real", "s",
+                "When the orderers had agreed on the request's block. Empty if request_notified_s is empty."),
+            "request_committed_s": (
+                "real", "s",
+                "When the first peer committed the request's block. Empty if request_notified_s is empty."),
+            "request_notified_s": (
+                "real", "s",
+                "When the device, or its MQTT gateway, received the request's chaincode event."),
+            "request_fetched_s": (
+                "real", "s",
+                "When the device, or its MQTT gateway, had read the request from the ledger."),
+            "retrieved_s": (
+                "real", "s",
+                "When the device had fetched and verified the off-chain data. Without such data, equal to "
+                "request_fetched_s."),
             "acted_s": (
                 "real", "s",
                 "When the device had carried out the request. If the device calls another service, this includes "
                 "the wait for that service's response."),
             "responded_s": ("real", "s", "When the endorsed response was submitted for ordering."),
-            "response_ordered_s": ("real", "s", "When the orderers had agreed on the response's block."),
-            "response_committed_s": ("real", "s", "When the first peer committed the response's block."),
-            "response_notified_s": ("real", "s", "When the application received the response's chaincode event."),
+            "response_ordered_s": (
+                "real", "s",
+                "When the orderers had agreed on the response's block. Empty if response_notified_s is empty."),
+            "response_committed_s": (
+                "real", "s",
+                "When the first peer committed the response's block. Empty if response_notified_s is empty."),
+            "response_notified_s": (
+                "real", "s",
+                "When the application, or its MQTT gateway, received the response's chaincode event."),
             "response_fetched_s": (
                 "real", "s",
                 "When the application, or its MQTT gateway, had read the response from the ledger."),
@@ -893,12 +932,13 @@ TABLES: dict[str, dict[str, Any]] = {
                 "text", "",
                 "How the request ended: ok (the device carried out the request), refused (the device responded "
                 "with a nonzero status), unavailable (the service was not registered), timeout (no response "
-                "arrived) or failed (a transaction failed, or the requester crashed)."),
+                "arrived) or failed (a transaction failed, the off-chain data could not be stored, the response "
+                "could not be read, or the requester crashed)."),
             "code": (
                 "text", "",
                 "Result code: the numeric status in the device's response, Fabric's code for a failed "
-                "transaction, RESPONSE_NOT_FOUND or CRASHED. If the column contains only numeric statuses, the "
-                "Python API reads it as numbers instead of text."),
+                "transaction, DATA_NOT_STORED, RESPONSE_NOT_FOUND or CRASHED. If the column contains only numeric"
+                " statuses, the Python API reads it as numbers instead of text."),
         },
     },
     "resources": {
@@ -978,15 +1018,16 @@ TABLES: dict[str, dict[str, Any]] = {
             "behind_s": (
                 "real", "s",
                 "Lag behind the camera: the age of the last displayed frame when the player displayed it."),
-            "stalls": ("integer", "", "How often playback stalled."),
-            "stalled_s": ("real", "s", "Total duration of the stalls."),
+            "stalls": ("integer", "", "Number of times that playback stalled and then resumed."),
+            "stalled_s": ("real", "s", "Total duration of the stalls after which playback resumed."),
             "missed": ("integer", "", "Number of frames that were dropped between the camera and the viewer."),
             "bytes": ("integer", "B", "Total size of the frames that the player showed."),
             "outcome": (
                 "text", "",
-                "How the viewing ended: ok, denied (the viewer received no token), refused (by the server), cut "
-                "(the stream or the connection ended) or blank (the viewer left before the first frame)."),
-            "detail": ("text", "", "The reason for the outcome."),
+                "How the viewing ended: ok, denied (the viewer received no token), refused (the server rejected "
+                "the viewer or was unreachable), cut (the stream or the connection ended) or blank (the viewer "
+                "left before the first frame)."),
+            "detail": ("text", "", "The reason for the outcome. Empty if the outcome is ok."),
         },
     },
     "telemetry": {
@@ -1043,17 +1084,20 @@ TABLES: dict[str, dict[str, Any]] = {
                 "scenario section that defines the sender: platform, devices, traffic or keyVerification."),
             "id": ("integer", "", "Index of the transaction in its workload round, from 0."),
             "client": ("text", "", "The client that sent the transaction."),
-            "operation": ("text", "", "The operation (a named chaincode call) that the transaction invokes."),
+            "operation": (
+                "text", "",
+                "The operation (a named chaincode call) that the transaction invokes, or the chaincode function "
+                "if the call is not a named operation."),
             "kind": (
                 "text", "",
                 "Kind of call: write (a transaction that is ordered) or read (a query that one peer evaluates)."),
             "submit_s": ("real", "s", "When the client started the transaction."),
-            "endorsed_s": ("real", "s", "When the client's Endorse call returned."),
+            "endorsed_s": ("real", "s", "When the client had received the endorsements."),
             "ordered_s": (
                 "real", "s",
-                "When the client's Submit call was acknowledged. With Raft, the acknowledgement means that one "
-                "orderer has received the transaction, which can still be lost. With BFT, it means that a quorum "
-                "of orderers has received the transaction."),
+                "When the client's Submit call was acknowledged. With Raft or the SDK fabric-network, the "
+                "acknowledgement means that one orderer has received the transaction, which can still be lost. "
+                "With BFT and the SDK fabric-gateway, a quorum of orderers has received the transaction."),
             "committed_s": (
                 "real", "s",
                 "When the client's CommitStatus call returned or, with the SDK fabric-network, when the commit "
@@ -1090,12 +1134,15 @@ TABLES: dict[str, dict[str, Any]] = {
             "id": ("integer", "", "Index of the transaction in its workload round, from 0."),
             "client": ("text", "", "The client that sent the transaction."),
             "channel": ("text", "", "Channel of the transaction."),
-            "endorsed_s": ("real", "s", "When the client's Endorse call returned."),
+            "endorsed_s": ("real", "s", "When the client had received the endorsements."),
             "ordered_s": (
                 "real", "s",
                 "When the client's Submit call was acknowledged. Empty if the call was never acknowledged."),
             "end_s": ("real", "s", "When the client stopped waiting."),
-            "code": ("text", "", "The gRPC status that the client received."),
+            "code": (
+                "text", "",
+                "The gRPC status that the client received. DEADLINE_EXCEEDED if the client was still waiting when"
+                " the run ended."),
             "outcome": (
                 "text", "",
                 "What happened to the transaction: committed if it is in a peer's ledger. Otherwise the outcome "
@@ -1175,8 +1222,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "add-consenter-missed": {
         "meaning": (
-            "The fault add-consenter was not injected: the run ended before the fault was due, or the fault had "
-            "no target. The column detail gives the reason."),
+            "The fault add-consenter did not take effect: the run ended before the fault was due, or there was "
+            "nothing for the fault to affect. The column detail gives the reason."),
         "fields": {},
     },
     "add-consenter-refused": {
@@ -1192,12 +1239,14 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "alter-data-missed": {
         "meaning": (
-            "The fault alter-data was not injected: the run ended before the fault was due, or the fault had no "
-            "target. The column detail gives the reason."),
+            "The fault alter-data did not take effect: the run ended before the fault was due, or there was "
+            "nothing for the fault to affect. The column detail gives the reason."),
         "fields": {},
     },
     "answer-missing": {
-        "meaning": "A device did not answer a key verification request before the timeout.",
+        "meaning": (
+            "A device did not answer a key verification request before the timeout. The column node names the "
+            "sender of the request, and the column detail names the device that did not answer."),
         "fields": {},
     },
     "backlog-overflow": {
@@ -1228,9 +1277,9 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "commits-resumed": {
         "meaning": (
-            "Commits resumed: a block was committed for the first time since the leading orderer crashed or "
-            "stopped. If the leader changed for another reason, the event marks the first block committed after "
-            "the election."),
+            "A peer committed the first block that was cut after the leading orderer crashed or stopped. If the "
+            "leader changed for another reason, the event marks the commit of the first block that reached "
+            "consensus after the election."),
         "fields": {
             "channel": "The channel.",
             "seconds": (
@@ -1257,8 +1306,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "compromise-missed": {
         "meaning": (
-            "The fault compromise was not injected: the run ended before the fault was due, or the fault had no "
-            "target. The column detail gives the reason."),
+            "The fault compromise did not take effect: the run ended before the fault was due, or there was "
+            "nothing for the fault to affect. The column detail gives the reason."),
         "fields": {},
     },
     "connection-limit": {
@@ -1267,7 +1316,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "connection-lost": {
         "meaning": (
-            "The node lost a connection. Only a node's first ten lost connections get a row each; one final "
+            "The node lost a connection, or failed to establish one. Further failed attempts to restore that "
+            "connection are not counted. Only a node's first ten lost connections get a row each; one final "
             "summary row counts the rest."),
         "fields": {
             "peer": (
@@ -1278,7 +1328,9 @@ EVENTS: dict[str, dict[str, Any]] = {
         },
     },
     "connection-restored": {
-        "meaning": "The node has re-established a lost connection.",
+        "meaning": (
+            "The node has re-established a lost connection. The event is written only if the loss has its own row"
+            " (the event connection-lost)."),
         "fields": {
             "peer": "The other end of the connection, as in the event connection-lost.",
         },
@@ -1307,8 +1359,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "crash-missed": {
         "meaning": (
-            "The fault crash was not injected: the run ended before the fault was due, or the fault had no "
-            "target. The column detail gives the reason."),
+            "The fault crash did not take effect: the run ended before the fault was due, or there was nothing "
+            "for the fault to affect. The column detail gives the reason."),
         "fields": {},
     },
     "data-refused": {
@@ -1329,8 +1381,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "degrade-missed": {
         "meaning": (
-            "The fault degrade was not injected: the run ended before the fault was due, or the fault had no "
-            "target. The column detail gives the reason."),
+            "The fault degrade did not take effect: the run ended before the fault was due, or there was nothing "
+            "for the fault to affect. The column detail gives the reason."),
         "fields": {},
     },
     "denied": {
@@ -1354,15 +1406,16 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "expire-missed": {
         "meaning": (
-            "The fault expire was not injected: the run ended before the fault was due, or the fault had no "
-            "target. The column detail gives the reason."),
+            "The fault expire did not take effect: the run ended before the fault was due, or there was nothing "
+            "for the fault to affect. The column detail gives the reason."),
         "fields": {},
     },
     "failed": {
         "meaning": (
-            "Transactions of a workload round failed. The event is written at the end of the round, once for each"
-            " combination of result code and error message. Error messages that differ only in names and numbers "
-            "are counted in the same row. The column node names the first client with that failure."),
+            "Transactions failed. The event is written at the end of their workload round (or of the run, if they"
+            " belong to no round), once for each combination of result code and error message. Error messages "
+            "that differ only in words with digits, such as node names and IDs, are counted in the same row. The "
+            "column node names the first client with that failure."),
         "fields": {
             "round": "Label of the workload round.",
             "count": "Number of transactions.",
@@ -1377,19 +1430,21 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {},
     },
     "flood-accepted": {
-        "meaning": "The broker accepted all messages of a flood (denial-of-service) attack.",
+        "meaning": (
+            "The messages or connections of a flood (denial-of-service) attack reached the broker, and none of "
+            "the attacker's connections was refused or cut off."),
         "fields": {},
     },
     "flood-missed": {
         "meaning": (
-            "The fault flood was not injected: the run ended before the fault was due, or the fault had no "
-            "target. The column detail gives the reason."),
+            "The fault flood did not take effect: the run ended before the fault was due, or there was nothing "
+            "for the fault to affect. The column detail gives the reason."),
         "fields": {},
     },
     "flood-refused": {
         "meaning": (
-            "The broker refused the connection of a flooding attacker, or refused messages that the attacker "
-            "sent."),
+            "A connection of a flooding attacker was refused or cut off, or none of the attacker's messages or "
+            "connections reached the broker."),
         "fields": {},
     },
     "forge-endorsement": {
@@ -1402,8 +1457,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "forge-endorsement-missed": {
         "meaning": (
-            "The fault forge-endorsement was not injected: the run ended before the fault was due, or the fault "
-            "had no target. The column detail gives the reason."),
+            "The fault forge-endorsement did not take effect: the run ended before the fault was due, or there "
+            "was nothing for the fault to affect. The column detail gives the reason."),
         "fields": {},
     },
     "fork": {
@@ -1432,8 +1487,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "freeze-missed": {
         "meaning": (
-            "The fault freeze was not injected: the run ended before the fault was due, or the fault had no "
-            "target. The column detail gives the reason."),
+            "The fault freeze did not take effect: the run ended before the fault was due, or there was nothing "
+            "for the fault to affect. The column detail gives the reason."),
         "fields": {},
     },
     "given-up": {
@@ -1493,8 +1548,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "link-down-missed": {
         "meaning": (
-            "The fault link-down was not injected: the run ended before the fault was due, or the fault had no "
-            "target. The column detail gives the reason."),
+            "The fault link-down did not take effect: the run ended before the fault was due, or there was "
+            "nothing for the fault to affect. The column detail gives the reason."),
         "fields": {},
     },
     "load-began": {
@@ -1530,18 +1585,19 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "message-dropped": {
         "meaning": (
-            "A broker or bridge dropped a message because its queue was full. The first ten drops for each "
-            "recipient have a row each, and a final row counts the remaining drops. The same event also reports "
-            "QoS 0 messages that a disconnected client or bridge dropped."),
+            "A broker or bridge dropped a message because the recipient's queue was full. A broker also drops a "
+            "message that has expired, or that exceeds the recipient's maximum packet size. The first ten drops "
+            "for each recipient have a row each, and a final row counts the remaining drops. The same event also "
+            "reports QoS 0 messages that a disconnected client or bridge dropped."),
         "fields": {
-            "peer": "The recipient whose queue was full. Empty for messages dropped while disconnected.",
+            "peer": "The intended recipient. Empty for messages dropped while disconnected.",
             "count": "Number of messages.",
         },
     },
     "messages-lost": {
         "meaning": (
-            "Transactions were lost because the Raft leader changed or failed. The leader had acknowledged these "
-            "transactions to clients, but had not yet ordered them."),
+            "Transactions were lost because the Raft leader changed or failed. The ordering service had "
+            "acknowledged these transactions to clients, but the leader had not yet ordered them."),
         "fields": {
             "channel": "The channel.",
             "count": "Number of lost transactions.",
@@ -1565,13 +1621,15 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {},
     },
     "partition-leader": {
-        "meaning": "The queue broker was elected leader of a topic partition.",
+        "meaning": (
+            "The queue broker was elected leader of a topic partition. A partition's initial leader produces no "
+            "event."),
         "fields": {},
     },
     "partition-missed": {
         "meaning": (
-            "The fault partition was not injected: the run ended before the fault was due, or the fault had no "
-            "target. The column detail gives the reason."),
+            "The fault partition did not take effect: the run ended before the fault was due, or there was "
+            "nothing for the fault to affect. The column detail gives the reason."),
         "fields": {},
     },
     "partition-offline": {
@@ -1587,7 +1645,9 @@ EVENTS: dict[str, dict[str, Any]] = {
         },
     },
     "private-data-late": {
-        "meaning": "A peer delayed a block's commit by a second or more while it pulled the block's private data.",
+        "meaning": (
+            "A peer delayed a block's commit by a second or more while it pulled the block's private data, and "
+            "obtained all of that data."),
         "fields": {
             "channel": "The channel.",
             "seconds": "How long the block waited.",
@@ -1630,8 +1690,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     "records-lost": {
         "meaning": (
             "Number of records that the message queue acknowledged, but that are missing from the partition "
-            "leaders' logs at the end of the run. If the scenario has no consumer nodes (storage.queue.readers), "
-            "the event appears only if records were lost."),
+            "leaders' logs at the end of the run. If the scenario has no readers (storage.queue.readers), the "
+            "event appears only if records were lost."),
         "fields": {
             "count": "Number of records lost.",
         },
@@ -1647,8 +1707,9 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "refused": {
         "meaning": (
-            "A peer refused a proposal or a block. Or: An MQTT broker refused a client or its request. Or: A "
-            "streaming server refused a camera or a viewer."),
+            "A peer refused a proposal or a block. Or: An MQTT broker refused a client's connection. Refusals "
+            "that the events denied and rate-limited report do not produce this event. Or: A streaming server "
+            "refused a camera or a viewer."),
         "fields": {
             "channel": "The channel. Empty if the proposal names no channel.",
             "cause": "The reason.",
@@ -1670,8 +1731,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "remove-consenter-missed": {
         "meaning": (
-            "The fault remove-consenter was not injected: the run ended before the fault was due, or the fault "
-            "had no target. The column detail gives the reason."),
+            "The fault remove-consenter did not take effect: the run ended before the fault was due, or there was"
+            " nothing for the fault to affect. The column detail gives the reason."),
         "fields": {},
     },
     "remove-consenter-refused": {
@@ -1695,8 +1756,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "replay-missed": {
         "meaning": (
-            "The fault replay was not injected: the run ended before the fault was due, or the fault had no "
-            "target. The column detail gives the reason."),
+            "The fault replay did not take effect: the run ended before the fault was due, or there was nothing "
+            "for the fault to affect. The column detail gives the reason."),
         "fields": {},
     },
     "replay-refused": {
@@ -1709,8 +1770,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "replay-token-missed": {
         "meaning": (
-            "The fault replay-token was not injected: the run ended before the fault was due, or the fault had no"
-            " target. The column detail gives the reason."),
+            "The fault replay-token did not take effect: the run ended before the fault was due, or there was "
+            "nothing for the fault to affect. The column detail gives the reason."),
         "fields": {},
     },
     "request-refused": {
@@ -1725,8 +1786,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "restart-missed": {
         "meaning": (
-            "The fault restart was not injected: the run ended before the fault was due, or the fault had no "
-            "target. The column detail gives the reason."),
+            "The fault restart did not take effect: the run ended before the fault was due, or there was nothing "
+            "for the fault to affect. The column detail gives the reason."),
         "fields": {},
     },
     "revoke": {
@@ -1735,8 +1796,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "revoke-missed": {
         "meaning": (
-            "The fault revoke was not injected: the run ended before the fault was due, or the fault had no "
-            "target. The column detail gives the reason."),
+            "The fault revoke did not take effect: the run ended before the fault was due, or there was nothing "
+            "for the fault to affect. The column detail gives the reason."),
         "fields": {},
     },
     "revoke-refused": {
@@ -1754,8 +1815,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "revoked-certificate-missed": {
         "meaning": (
-            "The fault revoked-certificate was not injected: the run ended before the fault was due, or the fault"
-            " had no target. The column detail gives the reason."),
+            "The fault revoked-certificate did not take effect: the run ended before the fault was due, or there "
+            "was nothing for the fault to affect. The column detail gives the reason."),
         "fields": {},
     },
     "revoked-certificate-refused": {
@@ -1768,8 +1829,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "stop-missed": {
         "meaning": (
-            "The fault stop was not injected: the run ended before the fault was due, or the fault had no target."
-            " The column detail gives the reason."),
+            "The fault stop did not take effect: the run ended before the fault was due, or there was nothing for"
+            " the fault to affect. The column detail gives the reason."),
         "fields": {},
     },
     "stopped": {
@@ -1790,8 +1851,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "sybil-missed": {
         "meaning": (
-            "The fault sybil was not injected: the run ended before the fault was due, or the fault had no "
-            "target. The column detail gives the reason."),
+            "The fault sybil did not take effect: the run ended before the fault was due, or there was nothing "
+            "for the fault to affect. The column detail gives the reason."),
         "fields": {},
     },
     "sybil-refused": {
@@ -1804,8 +1865,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "tamper-key-missed": {
         "meaning": (
-            "The fault tamper-key was not injected: the run ended before the fault was due, or the fault had no "
-            "target. The column detail gives the reason."),
+            "The fault tamper-key did not take effect: the run ended before the fault was due, or there was "
+            "nothing for the fault to affect. The column detail gives the reason."),
         "fields": {},
     },
     "tampered-send-caught": {
@@ -1815,7 +1876,9 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {},
     },
     "tampered-send-missed": {
-        "meaning": "The device sent data that it had encrypted with a false copy of the recipient's public key.",
+        "meaning": (
+            "The device was about to encrypt data with a false copy of the recipient's public key, and key "
+            "verification did not detect the false key."),
         "fields": {},
     },
     "telemetry-heard": {

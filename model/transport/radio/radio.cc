@@ -57,7 +57,8 @@ Radio::GetTypeId()
             .AddAttribute("ListenInterval",
                           "Wi-Fi power save: the interval at which a sleeping radio wakes for a "
                           "beacon (the DTIM interval). Packets to the node wait for the next "
-                          "beacon, but packets from the node do not. 0: no such wait.",
+                          "beacon, but packets from the node do not. 0: packets do not wait for a "
+                          "beacon.",
                           TimeValue(Time()),
                           MakeTimeAccessor(&Radio::m_listenInterval),
                           MakeTimeChecker(Time(), MilliSeconds(10240)))
@@ -69,8 +70,10 @@ Radio::GetTypeId()
                           MakeTimeChecker(Time(), Hours(1)))
             .AddAttribute("ReleaseAssistance",
                           "Release assistance indication (RAI) of NB-IoT and LTE-M. If true, the "
-                          "modem sleeps as soon as the node's MQTT client expects no more data, "
-                          "instead of staying awake for the idle time in the key sleepAfter.",
+                          "modem does not stay awake for the idle time in the key sleepAfter when "
+                          "the node's MQTT client expects no more data. The modem then sleeps once "
+                          "the link profile's activeTime (default: 1 s) has passed since the last "
+                          "packet.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&Radio::m_hasReleaseAssistance),
                           MakeBooleanChecker())
@@ -81,9 +84,9 @@ Radio::GetTypeId()
                           MakeTimeAccessor(&Radio::m_releaseTime),
                           MakeTimeChecker(Time(), Hours(24)))
             .AddAttribute("Psm",
-                          "Power saving mode (PSM) of NB-IoT and LTE-M. If true, a sleeping modem "
-                          "is unreachable: the network drops packets to the node until the node "
-                          "sends again.",
+                          "Power saving mode (PSM) of NB-IoT and LTE-M. If true, a modem that has "
+                          "slept for the time in the key activeTimer becomes unreachable: the "
+                          "network drops packets to the node until the node sends again.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&Radio::m_hasPsm),
                           MakeBooleanChecker())
