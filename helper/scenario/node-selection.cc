@@ -11,6 +11,7 @@
 #include "ns3/text-pattern.h"
 
 #include <algorithm>
+#include <cstring>
 #include <fnmatch.h>
 #include <iterator>
 
@@ -23,6 +24,25 @@ namespace
 {
 
 constexpr char WILDCARDS[] = "*?[\\"; //!< of fnmatch, and what takes their meaning away
+
+/// @return what fnmatch says. It takes long, as it converts both texts to wide characters. So a
+/// glob whose only wildcard is one star, as most are, is compared by its two ends.
+bool
+MatchesGlob(const std::string& glob, const std::string& name)
+{
+    const size_t star = strcspn(glob.c_str(), WILDCARDS);
+    if (star == glob.size())
+    {
+        return glob == name;
+    }
+    const size_t tail = glob.size() - star - 1;
+    if (glob[star] != '*' || strcspn(glob.c_str() + star + 1, WILDCARDS) < tail)
+    {
+        return fnmatch(glob.c_str(), name.c_str(), 0) == 0;
+    }
+    return name.size() >= star + tail && memcmp(name.data(), glob.data(), star) == 0 &&
+           memcmp(name.data() + name.size() - tail, glob.data() + star + 1, tail) == 0;
+}
 
 /// @return whether some node could have this name, or a name that begins like this glob does.
 bool
@@ -109,7 +129,7 @@ bool
 NodeSelection::Matches(const std::string& node) const
 {
     return std::any_of(m_globs.begin(), m_globs.end(), [&](const std::string& glob) {
-        return fnmatch(glob.c_str(), node.c_str(), 0) == 0;
+        return MatchesGlob(glob, node);
     });
 }
 
@@ -160,7 +180,7 @@ NodeIndex::Find(const std::string& node) const
         for (const auto& [text, selection] : globs->second)
         {
             ++m_comparisons;
-            if (fnmatch(text.c_str(), node.c_str(), 0) == 0)
+            if (MatchesGlob(text, node))
             {
                 found.push_back(selection);
             }

@@ -6,10 +6,24 @@
 
 #include "scenario-test-support.h"
 
+#include <fnmatch.h>
 #include <vector>
 
 using namespace ns3;
 using namespace ns3::iotledger;
+
+TEST(NodeSelection, MatchesAsFnmatchDoes)
+{
+    for (const auto* glob :
+         {"", "*", "a", "ab", "a*", "*b", "a*b", "ab*ba", "a*b*", "a?", "*[ab]", "a\\*", "a*\\b"})
+    {
+        for (const auto* node : {"", "a", "b", "ab", "a*", "aba", "abba", "ab.ba", "a.b"})
+        {
+            EXPECT_EQ(NodeSelection({std::string(glob)}).Matches(node), fnmatch(glob, node, 0) == 0)
+                << glob << " " << node;
+        }
+    }
+}
 
 TEST(NodeIndex, FindsWhatMatchingOneByOneFinds)
 {
