@@ -178,9 +178,11 @@ TelemetryRecorder::HandleArrived(const std::string& client,
                                  const Time& arrived)
 {
     const auto id = TelemetryId::FromPayload(publish.payload);
+    Prefetch(id && id->publisher < m_senders.size() ? &m_senders[id->publisher] : nullptr);
     // Else it is from a bridge, or from another program.
     if (id && id->publisher < m_senders.size() && client == m_senders[id->publisher].name)
     {
+        Prefetch(m_senders[id->publisher].topic.data()); // for HandleLeft
         Add({Sighting::ARRIVED, *id, 0, arrived.GetTimeStep()});
     }
 }

@@ -9,6 +9,7 @@
 #include "tls-engine.h"
 
 #include "ns3/byte-io.h"
+#include "ns3/prefetch.h"
 #include "ns3/simulator.h"
 #include "ns3/tls-record.h"
 
@@ -189,6 +190,9 @@ TlsMessageChannel::Begin()
 void
 TlsMessageChannel::HandleReceived(const SharedBytes& bytes)
 {
+    Prefetch(this);
+    Prefetch(m_engine.get());
+    Prefetch(m_assembler.get());
     Ptr<TlsMessageChannel> alive(this);
     auto rest = bytes;
     while (!m_hasEnded && !rest.IsEmpty())
