@@ -6,16 +6,14 @@
 
 #include "python-run.h"
 
-#include "ns3/partition.h"
-#include "ns3/simulated-clock.h"
-#include "ns3/simulator.h"
+#include "ns3/partition-steps.h"
+#include "ns3/partition-work.h"
+#include "ns3/partitioning.h"
 
-#include <algorithm>
 #include <memory>
 #include <pybind11/stl.h>
 #include <stdexcept>
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace ns3
@@ -28,38 +26,63 @@ namespace iotledger
 namespace
 {
 
-/**
- * Delivers the batches of the other partitions, and simulates a step.
- *
- * @param until [ns] the end of the step @param batches by sender
- * @return whether the run can go on; whether it waits for something here; when the next event is
- *         due and when the first new event arrives [ns]; the batches, by receiver
- */
-std::tuple<bool, bool, int64_t, int64_t, std::vector<py::bytes>>
-AdvanceStep(PythonRun& run, int64_t until, const std::vector<py::bytes>& batches)
+/// @param relay gets the fields of StepBoard::State and the batches after each step; may be None
+void
+SimulatePartition(PythonRun& run, StepBoard& board, const py::object& relay)
 {
     auto* simulation = run.Use();
     if (!simulation || !simulation->GetNetwork().partition)
     {
         throw std::logic_error("this run is not a partition, or it is over");
     }
-    auto& exchange = simulation->GetNetwork().partition->GetExchange();
-    for (uint32_t from = 0; from < batches.size(); ++from)
+    const auto listener = [&relay](const StepBoard::State& state, const auto& batches) {
+        relay(py::make_tuple(state.goesOn, state.isWaiting, state.due, state.arrival),
+              std::vector<py::bytes>(batches.begin(), batches.end()));
+    };
+    SimulateSteps(*simulation, board, relay.is_none() ? nullptr : StepListener(listener));
+}
+
+void
+BindStepBoard(py::module_& module)
+{
+    py::class_<StepBoard>(module, "StepBoard", "Shared memory of the partitions of a run.")
+        .def(py::init<uint32_t, uint32_t>(), py::arg("count"), py::arg("cores"))
+        .def("await_turn", &StepBoard::AwaitTurn, py::arg("partition"))
+        .def("release_core", &StepBoard::ReleaseCore)
+        .def(
+            "post",
+            [](StepBoard& board,
+               uint32_t partition,
+               const std::tuple<bool, bool, int64_t, int64_t>& state,
+               const std::vector<py::bytes>& batches) {
+                const auto [goesOn, isWaiting, due, arrival] = state;
+                board.Post(partition,
+                           {goesOn, isWaiting, due, arrival},
+                           std::vector<std::string>(batches.begin(), batches.end()));
+            },
+            py::arg("partition"),
+            py::arg("state"),
+            py::arg("batches"))
+        .def(
+            "ends_run",
+            [](const StepBoard& board, uint64_t step) { return board.GetState(step).EndsRun(); },
+            py::arg("step"))
+        .def("time", &StepBoard::GetTime);
+}
+
+py::list
+DescribePartitionWork(const Scenario& scenario)
+{
+    py::list rows;
+    for (const auto& own : EstimatePartitionWork(scenario.GetPoint()))
     {
-        exchange.Deliver(from, SharedBytes(std::string_view(batches[from])));
+        rows.append(py::dict(py::arg("clients") = own.clients,
+                             py::arg("accepted") = own.accepted,
+                             py::arg("publisher_packets") = own.publisherPackets,
+                             py::arg("other_packets") = own.otherPackets,
+                             py::arg("remote_packets") = own.remotePackets));
     }
-    const bool goesOn = simulation->Advance(NanoSeconds(until));
-    const int64_t arrival = exchange.GetFirstArrival().GetNanoSeconds();
-    std::vector<py::bytes> posted;
-    for (const auto& batch : exchange.Collect())
-    {
-        posted.emplace_back(batch);
-    }
-    return {goesOn,
-            !simulation->GetAwaited().empty(),
-            SimulatedClock::GetNextTime().GetNanoSeconds(),
-            arrival,
-            posted};
+    return rows;
 }
 
 } // namespace
@@ -76,8 +99,12 @@ BindPartitions(py::module_& module, py::class_<PythonRun>& run)
         py::arg("scenario"),
         Locked(),
         "The names of a scenario's partitions, and the lookahead [ns]. Raises ScenarioError if it "
-        "has "
-        "none.");
+        "has none.");
+    module.def("partition_work",
+               &DescribePartitionWork,
+               py::arg("scenario"),
+               Locked(),
+               "The fields of each partition's PartitionWork.");
     module.def(
         "open_partition",
         [](const Scenario& scenario,
@@ -95,7 +122,8 @@ BindPartitions(py::module_& module, py::class_<PythonRun>& run)
         py::arg("run"),
         py::arg("out_dir"),
         py::arg("partition"));
-    run.def("advance_step", &AdvanceStep, py::arg("until"), py::arg("batches"));
+    BindStepBoard(module);
+    run.def("simulate_partition", &SimulatePartition, py::arg("board"), py::arg("relay"));
 }
 
 } // namespace iotledger

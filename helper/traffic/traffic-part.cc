@@ -92,6 +92,8 @@ TrafficPart::Install(int64_t stream)
         m_exchange.emplace(
             m_network.partition->GetExchange(),
             m_recorder,
+            m_network.scenario.GetTime("traffic.duration"),
+            m_network.scenario.GetTime("timeLimit"),
             [this] { StartPublishing(); },
             [this] { HandleReceived(); });
     }

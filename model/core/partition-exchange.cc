@@ -6,10 +6,9 @@
 
 #include "ns3/partition-exchange.h"
 
-#include "ns3/simulator.h"
+#include "ns3/direct-simulator.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace ns3
 {
@@ -22,8 +21,8 @@ namespace
 struct EventHeader
 {
     int64_t arrival; //!< in steps of Time
-    uint32_t kind;
-    uint32_t payloads;
+    uint64_t size;   //!< [B] with this header and the payloads
+    uint64_t kind;
 };
 
 /// What stands before the stored bytes of a payload [B].
@@ -39,14 +38,13 @@ AppendBytes(std::string& batch, const void* bytes, std::size_t size)
     batch.append(static_cast<const char*>(bytes), size);
 }
 
-/// @return what stands in @p batch at @p offset, which moves behind it.
+/// @return what stands in @p batch at @p offset.
 template <typename Plain>
 Plain
-TakePlain(const SharedBytes& batch, std::size_t& offset)
+ReadPlain(const SharedBytes& batch, std::size_t offset)
 {
     Plain plain{};
     std::memcpy(&plain, batch.GetHead() + offset, sizeof(Plain));
-    offset += sizeof(Plain);
     return plain;
 }
 
@@ -73,47 +71,77 @@ PartitionExchange::GetLookahead() const
 Time
 PartitionExchange::GetFirstArrival() const
 {
-    return m_firstArrival;
+    return TimeStep(m_firstArrival);
 }
 
-std::vector<std::string>
-PartitionExchange::Collect()
+const std::vector<std::string>&
+PartitionExchange::GetBatches() const
 {
-    m_firstArrival = Time::Max();
-    return std::exchange(m_batches, std::vector<std::string>(m_batches.size()));
+    return m_batches;
+}
+
+void
+PartitionExchange::ClearBatches()
+{
+    m_firstArrival = INT64_MAX;
+    for (auto& batch : m_batches)
+    {
+        batch.clear();
+    }
 }
 
 void
 PartitionExchange::Deliver(uint32_t from, const SharedBytes& batch)
 {
-    const Time now = Simulator::Now();
     for (std::size_t offset = 0; offset < batch.GetSize();)
     {
-        const auto header = TakePlain<EventHeader>(batch, offset);
-        const Kind* kind = &m_kinds.at(header.kind);
-        const std::size_t event = offset;
-        offset += kind->size;
-        Payloads payloads(header.payloads);
-        for (auto& bytes : payloads)
-        {
-            const auto sizes = TakePlain<PayloadSizes>(batch, offset);
-            bytes = batch.Slice(offset, sizes.stored).WithZeros(sizes.zeros);
-            offset += sizes.stored;
-        }
-        Simulator::Schedule(TimeStep(header.arrival) - now,
-                            [kind, from, batch, event, payloads = std::move(payloads)] {
-                                kind->read(from, batch.GetHead() + event, payloads);
-                            });
+        const auto header = ReadPlain<EventHeader>(batch, offset);
+        ScheduleTask(TimeStep(header.arrival - DirectSimulator::GetSteps()),
+                     [this, from, events = batch.Slice(offset)] { Read(from, events); });
+        offset += header.size;
     }
+}
+
+void
+PartitionExchange::Read(uint32_t from, const SharedBytes& events)
+{
+    const auto header = ReadPlain<EventHeader>(events, 0);
+    std::size_t ahead = header.size;
+    if (ahead < events.GetSize())
+    {
+        ahead += ReadPlain<EventHeader>(events, ahead).size; // the event after the next
+    }
+    if (ahead < events.GetSize())
+    {
+        if (const auto& prefetch = m_kinds[ReadPlain<EventHeader>(events, ahead).kind].prefetch)
+        {
+            prefetch(from, events.GetHead() + ahead + sizeof(header), {});
+        }
+    }
+    const Kind& kind = m_kinds[header.kind];
+    for (std::size_t offset = sizeof(header) + kind.size; offset < header.size;)
+    {
+        const auto sizes = ReadPlain<PayloadSizes>(events, offset);
+        offset += sizeof(sizes);
+        m_payloads.push_back(events.Slice(offset, sizes.stored).WithZeros(sizes.zeros));
+        offset += sizes.stored;
+    }
+    kind.read(from, events.GetHead() + sizeof(header), m_payloads);
+    m_payloads.clear();
 }
 
 void
 PartitionExchange::Post(uint32_t to, uint32_t kind, const void* event, const Payloads& payloads)
 {
-    const Time arrival = Simulator::Now() + m_lookahead;
-    m_firstArrival = std::min(m_firstArrival, arrival);
+    EventHeader header{DirectSimulator::GetSteps() + m_lookahead.GetTimeStep(),
+                       sizeof(header) + m_kinds[kind].size,
+                       kind};
+    for (const auto& bytes : payloads)
+    {
+        header.size += sizeof(PayloadSizes) + bytes.GetHeadSize();
+    }
+    m_firstArrival = std::min(m_firstArrival, header.arrival);
     auto& batch = m_batches[to];
-    const EventHeader header{arrival.GetTimeStep(), kind, static_cast<uint32_t>(payloads.size())};
     AppendBytes(batch, &header, sizeof(header));
     AppendBytes(batch, event, m_kinds[kind].size);
     for (const auto& bytes : payloads)

@@ -40,6 +40,7 @@ mqtt: { bridgedBrokers: 3 }
 """}
 ROUGH = {"network.link.loss": 0.03, "network.trunk.loss": 0.01, "network.transport": "tls", "mqtt.qos": 1}
 KEYS = ["publisher", "receiver", "sent_s"]
+pytestmark = pytest.mark.filterwarnings("ignore:this will probably be .* without --cores")
 by_both = pytest.mark.parametrize("cut", SCENARIOS)
 
 
@@ -154,13 +155,32 @@ def test_nodes_that_the_broker_refuses_are_awaited_nowhere(quick, cut):
     assert max(own.resources["time_s"].max() for own in (parted, whole)) < 100
 
 
-def test_a_step_may_have_more_letters_than_a_pipe_holds(quick):
+def test_a_step_may_have_megabytes_of_remote_events(quick):
     crowd = {"traffic.publishers.count": 2000, "traffic.startSpread": "0s", "traffic.duration": "1s",
              "network.transport": "tls", "mqtt.listenBacklog": 0, "hosts.broker.speed": 100}
 
     result = il.sweep(scenario_of("sites", crowd), cores=2)
 
     assert (result.telemetry["outcome"] == "ok").sum() == 2 * 2000
+
+
+def test_a_message_between_partitions_takes_one_more_event(tmp_path, quick):
+    """What the broker's partition reports back to the publisher's travels in bulk."""
+    def events(cores, interval):
+        out = tmp_path / f"{cores}-{interval}"
+        il.sweep(scenario_of("sites", {"traffic.publishers.interval": interval, "traffic.duration": "4s",
+                                       "traffic.publishers.count": 100, "traffic.subscribers.count": 1}),
+                 cores=cores, out=out)
+        return facts_in(out)["eventsExecuted"]
+
+    whole, parted = (events(cores, "100ms") - events(cores, "200ms") for cores in (None, 2))
+    assert (parted - whole) / 2000 == pytest.approx(1, abs=0.2)
+
+
+def test_the_time_limit_hides_no_delivery_of_more_than_a_lookahead_before(quick):
+    result = il.sweep(scenario_of("sites", {"timeLimit": "3s", "traffic.publishers.interval": "20ms"}), cores=2)
+    rows = result.telemetry.query("receiver == 'subscriber1'")
+    assert rows["received_s"].max() == pytest.approx(3 - 0.02, abs=0.005)
 
 
 def test_the_time_limit_ends_all_partitions(quick):

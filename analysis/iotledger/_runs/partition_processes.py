@@ -9,76 +9,77 @@ import marshal
 import os
 import select
 import signal
-import socket
 import sys
 import time
 from collections import deque
 from multiprocessing.connection import Connection, Pipe
 from pathlib import Path
-from typing import Any, Iterable, Iterator, Mapping, NamedTuple, NoReturn
+from typing import Any, Mapping, NamedTuple, NoReturn
 
 from .. import _core
 from .._base.interrupts import end_with_parent
 from .._store import manifest
+from .executors import default_jobs
 from .workers import how_ended
 
 
 class Step(NamedTuple):
-    """How a partition stands at the end of a step."""
+    """What a partition has posted at the end of a step."""
 
-    goes_on: bool  # `timeLimit` is not over
-    is_waiting: bool  # for something of its own
-    due: int  # when its next event happens [ns]
-    arrival: int  # of its first event [ns]
-    batches: list[bytes]  # of events, by receiver
+    state: tuple[bool, bool, int, int]  # as `_core.StepBoard.post` takes it
+    batches: list[bytes]  # of remote events, by receiver
+
+
+class _Task(NamedTuple):
+    """What is the same for all processes."""
+
+    scenario: _core.Scenario
+    run: int
+    board: _core.StepBoard
+    reports_steps: bool
+    # Whether the run must leave some cores to others. If not, all set up at once, and so end at nearly the same time.
+    spares_cores: bool
+    parent: int
 
 
 class Processes:
-    """A process for each of some partitions. Each gets orders, and answers one after the other."""
+    """A process for each of some partitions. They simulate on their own, and meet at the board."""
 
-    def __init__(self, scenario: _core.Scenario, run: int, folders: Mapping[int, Path], cores: int):
-        """@param folders for the tables, by partition @param cores how many of the processes work at a time"""
+    def __init__(self, scenario: _core.Scenario, run: int, folders: Mapping[int, Path], cores: int,
+                 reports_steps: bool):
+        """Starts the processes.
+
+        @param folders for the tables, by partition @param cores how many of the processes work at a time
+        @param reports_steps whether `next_steps` will be called
+        """
         self._names = _core.partitioning(scenario)[0]
+        self.board = _core.StepBoard(len(self._names), min(cores, len(self._names)))
         self._pipes: dict[int, Connection] = {}
         self._ids: dict[int, int] = {}
-        self._orders: dict[int, deque[bytes]] = {partition: deque() for partition in folders}  # not sent yet
-        self._unanswered = dict.fromkeys(folders, 0)  # orders that are sent
-        self._answers: dict[int, deque[Any]] = {partition: deque() for partition in folders}  # not collected yet
+        self._steps: dict[int, deque[Step]] = {partition: deque() for partition in folders}  # not collected yet
+        self._statistics: dict[int, dict[str, Any]] = {}
         self._poll = select.poll()
-        with socket.socket(socket.AF_UNIX) as like_a_pipe:
-            # [B] of an order that is sent while its process works. If it did not fit, both ends could wait.
-            self._ahead = like_a_pipe.getsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF) // 3
-        tokens = os.pipe()  # as make's jobserver: a process works while it holds one of these bytes
-        os.write(tokens[1], bytes(min(cores, len(folders))))
+        task = _Task(scenario, run, self.board, reports_steps, cores < default_jobs(), os.getpid())
         for partition, folder in folders.items():
-            self._pipes[partition], own = Pipe()
+            self._pipes[partition], own = Pipe(duplex=False)
             if not (process := os.fork()):  # they share the scenario, and need not read it again
-                _serve(scenario, run, folder, partition, own, tokens, self._pipes.values())
+                _simulate(task, partition, folder, own)
             self._ids[partition] = process
             self._poll.register(self._pipes[partition], select.POLLIN)
             own.close()
-        for end in tokens:
-            os.close(end)
         self._partitions = {pipe.fileno(): partition for partition, pipe in self._pipes.items()}
 
-    def order(self, until: int, batches: Mapping[int, list[bytes]]) -> None:
-        """Has one more step simulated. @param until [ns] @param batches by receiver and sender"""
-        for partition, orders in self._orders.items():
-            orders.append(marshal.dumps((until, batches.get(partition, []))))
-
-    def collect(self) -> dict[int, Step]:
-        """Waits for the end of the oldest step."""
-        return {partition: Step(*answer) for partition, answer in self._await().items()}
+    def next_steps(self) -> dict[int, Step]:
+        """Waits until each partition has ended one more step."""
+        while not all(self._steps.values()):
+            self._receive()
+        return {partition: steps.popleft() for partition, steps in self._steps.items()}
 
     def finish(self) -> dict[int, dict[str, Any]]:
-        """Has the tables written after the one step that is still under way.
-
-        @return the statistics, with `cpu_seconds` and `peak_rss_bytes`
-        """
-        for orders in self._orders.values():
-            orders.append(marshal.dumps(None))
-        self._await()
-        return self._await()
+        """Waits until the tables are written. @return the statistics, with `cpu_seconds` and `peak_rss_bytes`"""
+        while len(self._statistics) < len(self._pipes):
+            self._receive()
+        return self._statistics
 
     def __enter__(self) -> Processes:
         return self
@@ -88,58 +89,46 @@ class Processes:
             os.kill(process, signal.SIGKILL)
             os.waitpid(process, 0)
 
-    def _await(self) -> dict[int, Any]:
-        """The oldest answer of each. @throws RuntimeError if a process has ended"""
-        try:
-            while not all(self._answers.values()):
-                for partition, orders in self._orders.items():
-                    while orders and (not self._unanswered[partition] or len(orders[0]) <= self._ahead):
-                        self._pipes[partition].send_bytes(orders.popleft())
-                        self._unanswered[partition] += 1
-                for number, _ in self._poll.poll():
-                    partition = self._partitions[number]
-                    self._answers[partition].append(marshal.loads(self._pipes[partition].recv_bytes()))
-                    self._unanswered[partition] -= 1
-        except (EOFError, ConnectionError):
-            code = os.waitstatus_to_exitcode(os.waitpid(self._ids.pop(partition), 0)[1])
-            raise RuntimeError(f"the partition of {self._names[partition]}: {how_ended(code)}") from None
-        return {partition: answers.popleft() for partition, answers in self._answers.items()}
+    def _receive(self) -> None:
+        """Waits for a message. @throws RuntimeError if a process has ended without its statistics"""
+        for number, _ in self._poll.poll():
+            partition = self._partitions[number]
+            try:
+                message = marshal.loads(self._pipes[partition].recv_bytes())
+            except (EOFError, OSError):
+                code = os.waitstatus_to_exitcode(os.waitpid(self._ids.pop(partition), 0)[1])
+                raise RuntimeError(f"the partition of {self._names[partition]}: {how_ended(code)}") from None
+            if isinstance(message, dict):
+                self._statistics[partition] = message
+                self._poll.unregister(number)
+            else:
+                self._steps[partition].append(Step(*message))
 
 
-def _take_orders(pipe: Connection, tokens: tuple[int, int]) -> Iterator[Any]:
-    """Gives each order once the process has a core. It keeps the core for as long as orders wait."""
-    waiting = select.poll()
-    waiting.register(pipe, select.POLLIN)
-    while True:
-        order = pipe.recv_bytes()
-        token = os.read(tokens[0], 1)
-        yield marshal.loads(order)
-        while waiting.poll(0):
-            yield marshal.loads(pipe.recv_bytes())
-        os.write(tokens[1], token)
+def _simulate(task: _Task, partition: int, folder: Path, pipe: Connection) -> NoReturn:
+    """The life of a partition's process. It ends without destroying its simulation, which would take long."""
+    def send(message: Any) -> None:
+        pipe.send_bytes(marshal.dumps(message))
 
-
-def _serve(scenario: _core.Scenario, number: int, folder: Path, partition: int, pipe: Connection,
-           tokens: tuple[int, int], foreign: Iterable[Connection]) -> NoReturn:
-    """The life of a partition's process. @param foreign the parent's pipes, which it has inherited"""
+    code = 1
     try:
         end_with_parent()
-        for other in foreign:
-            other.close()
+        if os.getppid() != task.parent:
+            raise RuntimeError("the run has ended before its partition started")
         folder.mkdir()
-        run = None
-        for order in _take_orders(pipe, tokens):  # until the parent kills it
-            if not run:  # setting up takes a core, too
-                run = _core.open_partition(scenario, number, str(folder), partition)
-                run.start()
-            pipe.send_bytes(marshal.dumps(run.advance_step(*order) if order else {
-                **run.finish(), "cpu_seconds": time.process_time(), "peak_rss_bytes": manifest.peak_rss_bytes()}))
+        if task.spares_cores:
+            task.board.await_turn(partition)
+        run = _core.open_partition(task.scenario, task.run, str(folder), partition)
+        run.start()
+        run.simulate_partition(task.board, (lambda *step: send(step)) if task.reports_steps else None)
+        statistics = run.finish()
+        task.board.release_core()
+        send({**statistics, "cpu_seconds": time.process_time(), "peak_rss_bytes": manifest.peak_rss_bytes()})
+        code = 0
     except MemoryError:
         print("this machine does not have enough memory", file=sys.stderr)
-    except EOFError:
-        pass  # the run has been given up
     except Exception as error:  # the parent's code must not go on here
         print(error, file=sys.stderr)
     finally:
         sys.stderr.flush()
-        os._exit(1)
+        os._exit(code)

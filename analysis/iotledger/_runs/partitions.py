@@ -9,6 +9,7 @@ machines changes a result.
 
 from __future__ import annotations
 
+import itertools
 import pickle
 import shutil
 from multiprocessing.connection import Connection
@@ -19,8 +20,7 @@ from .. import _core
 from . import partition_tables
 from .partition_processes import Processes
 
-_NEVER = 2**63 - 1  # [ns]
-_latest = 0  # end of a step [ns]
+_board: _core.StepBoard | None = None  # of this process's run
 
 
 class Ranks(NamedTuple):
@@ -47,7 +47,7 @@ class Ranks(NamedTuple):
 
 def simulated_seconds() -> float:
     """How much time the run of this process has simulated."""
-    return _latest / 1e9
+    return _board.time() / 1e9 if _board else 0.0
 
 
 def run(scenario_file: str, number: int, out: Path, cores: int, ranks: Ranks) -> dict[str, Any] | None:
@@ -55,12 +55,15 @@ def run(scenario_file: str, number: int, out: Path, cores: int, ranks: Ranks) ->
 
     @param cores how many partitions simulate at a time on each rank
     """
+    global _board
     scenario = _core.Scenario.load(scenario_file)
-    names, lookahead = _core.partitioning(scenario)
+    names = _core.partitioning(scenario)[0]
     folders = [out / f".partition{partition}" for partition in range(len(names))]
     own = {partition: folders[partition] for partition in range(ranks.own, len(names), ranks.size)}
-    with Processes(scenario, number, own, cores) as processes:
-        _simulate(processes, len(names), lookahead, ranks)
+    with Processes(scenario, number, own, cores, reports_steps=ranks.size > 1) as processes:
+        _board = processes.board
+        if ranks.size > 1:
+            _relay(processes, ranks)
         told = ranks.exchange([processes.finish()] * ranks.size)
     if ranks.own > 0:
         return None
@@ -70,30 +73,20 @@ def run(scenario_file: str, number: int, out: Path, cores: int, ranks: Ranks) ->
     return _sum_up({name: told[partition % ranks.size][partition] for partition, name in enumerate(names)})
 
 
-def _simulate(processes: Processes, count: int, lookahead: int, ranks: Ranks) -> None:
-    """Goes on until no partition waits for anything. Times in which nothing happens are skipped.
+def _relay(processes: Processes, ranks: Ranks) -> None:
+    """Sends each step of this rank's partitions to the other ranks, and posts their steps here."""
+    def select(batches: list[bytes], rank: int) -> list[bytes]:
+        return [batch if receiver % ranks.size == rank else b"" for receiver, batch in enumerate(batches)]
 
-    A step is half the lookahead, so its remote events are needed only by the step after the next. A core that has
-    nothing left of one step goes on with the next, instead of waiting for the slowest partition.
-    """
-    global _latest
-    half = (lookahead + 1) // 2
-    for until in half, lookahead:
-        processes.order(until, {})
-    earlier = _NEVER  # arrival of the first event of the step before
-    while True:
-        ended = processes.collect()
-        told = ranks.exchange([
-            {sender: own._replace(batches=own.batches[rank::ranks.size]) for sender, own in ended.items()}
-            for rank in range(ranks.size)])
-        steps = [told[sender % ranks.size][sender] for sender in range(count)]
-        _latest = until
-        if not all(own.goes_on for own in steps) or not any(own.is_waiting for own in steps):
+    for number in itertools.count():
+        ended = processes.next_steps()
+        for parcel in ranks.exchange([
+                [(sender, step.state, select(step.batches, rank)) for sender, step in ended.items()]
+                if rank != ranks.own else [] for rank in range(ranks.size)]):
+            for sender, state, batches in parcel:
+                processes.board.post(sender, state, batches)
+        if processes.board.ends_run(number):
             return
-        arrival = min(own.arrival for own in steps)
-        due = min(earlier, arrival, *(own.due for own in steps))  # nothing is posted sooner from now on
-        until, earlier = min(max(until, due) + half, due + lookahead), arrival
-        processes.order(until, {receiver: [own.batches[receiver // ranks.size] for own in steps] for receiver in ended})
 
 
 def _sum_up(partitions: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:

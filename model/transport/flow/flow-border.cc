@@ -7,6 +7,7 @@
 #include "flow-border.h"
 
 #include "ns3/inet-socket-address.h"
+#include "ns3/prefetch.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -20,6 +21,18 @@ namespace
 {
 
 constexpr int CONNECTION_BITS = 48; //!< count a partition's connections; its number is above them
+
+/// @return an element of @p row, which grows if it is too short.
+template <typename Element>
+Element&
+GrowTo(std::vector<Element>& row, std::size_t index)
+{
+    if (index >= row.size())
+    {
+        row.resize(index + 1);
+    }
+    return row[index];
+}
 
 } // namespace
 
@@ -52,8 +65,11 @@ FlowBorder::FlowBorder(Ptr<FlowTransport> transport,
       m_post(exchange.AddKind<RemoteEvent>(
           [this](uint32_t from, const RemoteEvent& event, const auto& messages) {
               Read(from, event, messages);
-          })),
-      m_nextConnection(uint64_t{own} << CONNECTION_BITS)
+          },
+          [this](uint32_t, const RemoteEvent& event, const auto&) { Expect(event); })),
+      m_nextConnection(uint64_t{own} << CONNECTION_BITS),
+      m_standIns(exchange.GetCount()),
+      m_freeAlone(exchange.GetCount())
 {
     for (uint32_t node = 0; node < m_partitions.size(); ++node)
     {
@@ -70,10 +86,16 @@ FlowBorder::FlowBorder(Ptr<FlowTransport> transport,
 FlowBorder::~FlowBorder()
 {
     m_transport->m_askElsewhere = nullptr;
-    for (const auto& [connection, standIn] : m_standIns)
+    for (const auto& ofPartition : m_standIns)
     {
-        standIn->border = nullptr;
-        standIn->Dispose();
+        for (const auto& standIn : ofPartition)
+        {
+            if (standIn)
+            {
+                standIn->border = nullptr;
+                standIn->Dispose();
+            }
+        }
     }
 }
 
@@ -94,9 +116,16 @@ FlowBorder::AddStandIn(uint64_t connection, uint32_t node, uint32_t own)
     standIn->Open(m_transport->m_settings, nullptr, node, own, 0);
     standIn->SetClosedCallback([this, ended = PeekPointer(standIn)](auto reason) {
         Post(*ended, {Kind::ENDED, reason});
-        m_standIns.erase(ended->connection);
+        GetStandIn(ended->connection) = nullptr;
     });
-    return m_standIns[connection] = standIn;
+    return GetStandIn(connection) = standIn;
+}
+
+Ptr<FlowBorder::StandIn>&
+FlowBorder::GetStandIn(uint64_t connection)
+{
+    return GrowTo(m_standIns[connection >> CONNECTION_BITS],
+                  connection % (uint64_t{1} << CONNECTION_BITS));
 }
 
 void
@@ -113,6 +142,23 @@ FlowBorder::Post(const StandIn& standIn,
 }
 
 void
+FlowBorder::Expect(const RemoteEvent& event)
+{
+    const auto findEnd = [this](uint64_t connection) {
+        const auto& standIn = GetStandIn(connection);
+        return standIn ? standIn->m_other : nullptr;
+    };
+    // Each call follows the pointers in what the earlier calls have fetched.
+    Prefetch(PeekPointer(GetStandIn(event.connection)));
+    Prefetch(findEnd(m_expected[0]));
+    if (const FlowChannel* end = findEnd(m_expected[1]))
+    {
+        Prefetch(end->m_flights.data());
+    }
+    m_expected = {event.connection, m_expected[0]};
+}
+
+void
 FlowBorder::Read(uint32_t from,
                  const RemoteEvent& event,
                  const PartitionExchange::Payloads& messages)
@@ -123,13 +169,12 @@ FlowBorder::Read(uint32_t from,
         Answer(event);
         return;
     }
-    const auto found = m_standIns.find(event.connection);
-    if (found == m_standIns.end())
+    const Ptr<StandIn> alive = GetStandIn(event.connection); // it may end
+    if (!alive)
     {
         return; // the end that is here has ended, and has said so
     }
-    StandIn& standIn = *found->second;
-    const Ptr<StandIn> alive(&standIn); // it may end
+    StandIn& standIn = *alive;
     if (event.kind == Kind::CONNECTED)
     {
         Connect(standIn);
@@ -182,7 +227,7 @@ FlowBorder::Bring(uint32_t from, StandIn& standIn, const PartitionExchange::Payl
         }
         return;
     }
-    const Time now = Simulator::Now();
+    const Time now = GetNow();
     end->TakeAnswer(now.GetTimeStep() - end->m_latency / 2 - end->m_lead, now.GetTimeStep());
 
     uint64_t bytes = 0;
@@ -192,16 +237,15 @@ FlowBorder::Bring(uint32_t from, StandIn& standIn, const PartitionExchange::Payl
     }
     const uint32_t size = m_transport->m_settings->segmentSize;
     bytes += (bytes + size - 1) / size * FlowChannel::HEADERS;
-    const Time wait = m_network.Occupy(end->m_route.from,
-                                       bytes,
-                                       m_freeAlone[uint64_t{from} << 32 | end->m_route.from]);
+    const uint32_t node = end->m_route.from;
+    const Time wait = m_network.Occupy(node, bytes, GrowTo(m_freeAlone[from], node));
     if (wait.IsZero() && standIn.lastBrought < now)
     {
         end->Receive(messages);
         return;
     }
     standIn.lastBrought = std::max(standIn.lastBrought, now + wait);
-    Simulator::Schedule(standIn.lastBrought - now, [end, messages] { end->Receive(messages); });
+    ScheduleTask(standIn.lastBrought - now, [end, messages] { end->Receive(messages); });
 }
 
 void
@@ -215,7 +259,7 @@ FlowBorder::End(StandIn& standIn, MessageChannel::CloseReason reason)
                             reason);
     }
     standIn.Dispose();
-    m_standIns.erase(standIn.connection);
+    GetStandIn(standIn.connection) = nullptr;
 }
 
 } // namespace iotledger

@@ -11,8 +11,8 @@
 #include "ns3/flow-transport.h"
 #include "ns3/partition-exchange.h"
 
+#include <array>
 #include <cstdint>
-#include <unordered_map>
 #include <vector>
 
 namespace ns3
@@ -72,9 +72,12 @@ class FlowBorder
     /// @param node that it stands in for @param own the node of the end that is here
     Ptr<StandIn> AddStandIn(uint64_t connection, uint32_t node, uint32_t own);
 
+    Ptr<StandIn>& GetStandIn(uint64_t connection); //!< @return null if it has none
+
     void Post(const StandIn& standIn,
               RemoteEvent event,
               const PartitionExchange::Payloads& messages = {});
+    void Expect(const RemoteEvent& event); //!< prefetches what Read will need
     void Read(uint32_t from, const RemoteEvent& event, const PartitionExchange::Payloads& messages);
     void Answer(const RemoteEvent& event);
     void Connect(StandIn& standIn);
@@ -86,10 +89,12 @@ class FlowBorder
     std::vector<uint8_t> m_partitions;
     PartitionExchange::Handler<RemoteEvent> m_post;
     uint64_t m_nextConnection;
-    std::unordered_map<uint64_t, Ptr<StandIn>> m_standIns; //!< by connection
+    /// By the client's partition, and by the number of the connection there.
+    std::vector<std::vector<Ptr<StandIn>>> m_standIns;
+    std::array<uint64_t, 2> m_expected{}; //!< connections of the last calls of Expect
     /// By partition and node: when the link to the node would be free, had it nothing else to
     /// carry.
-    std::unordered_map<uint64_t, Time> m_freeAlone;
+    std::vector<std::vector<Time>> m_freeAlone;
 };
 
 } // namespace iotledger
