@@ -42,6 +42,7 @@ from .workers import Outcome, Parcel, Task, UnderWay, run_in_process
 if TYPE_CHECKING:
     from .._results.result import Result
     from .._subjects.tables import Tables
+    from .partition_estimate import Estimate
     from .scenario import ScenarioLike
 
 FIRST_SHARE = 0.1  # of a sweep's work, for its smallest points
@@ -90,6 +91,7 @@ class Plan:
     keep: bool | None = None  # whether runs of another build stay; none if nobody can ask for that
     inputs: Inputs = field(default_factory=Inputs)
     resolved: Mapping[int, str] = field(default_factory=dict)  # the scenario of each point, with absolute paths
+    estimates: Sequence[Estimate] = ()  # of each point, if its runs are cut into partitions
 
     @property
     def tasks(self) -> list[Task]:
@@ -124,8 +126,7 @@ def make_plan(scenario: Any, out: str | Path,
             warnings.warn(f"{out}: continues with its original defaults "
                           f"({folders.describe(changed)})", stacklevel=2)
     points = expand(scenario)
-    for point in points if cores else ():
-        _check_cut(scenario.at_point(point.values))
+    estimates = [_estimate_cut(scenario.at_point(point.values)) for point in points] if cores else []
     if given is not scenario and [axis.key for axis in given.axes] == [axis.key for axis in scenario.axes]:
         points = [replace_fields(own, values=named.values, folder=named.folder)  # swept files, as they were written
                   for own, named in zip(points, expand(given))]
@@ -134,13 +135,24 @@ def make_plan(scenario: Any, out: str | Path,
     # A resolved scenario has its repetitions only together with axes.
     lacks_them = plan.repetitions > 1 and "\nsweep:" not in plan.scenario_yaml
     repetitions = f"sweep:\n  repetitions: {plan.repetitions}\n" if lacks_them else ""
-    return replace_fields(plan, keep=keep, scenario_yaml=plan.scenario_yaml + repetitions)
+    return replace_fields(plan, keep=keep, scenario_yaml=plan.scenario_yaml + repetitions, estimates=estimates)
 
 
-def _check_cut(scenario: Any) -> None:
-    from .. import _core
+def _estimate_cut(scenario: Any) -> Estimate:
+    from .partition_estimate import estimate
 
-    _core.partitioning(scenario)
+    return estimate(scenario)
+
+
+def _advise_on_cores(plan: Plan, cores: int, jobs: int | None, executor: Any) -> str:
+    """A warning if cutting the runs of a plan into partitions does not make it faster. Arguments as in `execute`."""
+    from .partition_estimate import advise
+
+    if executor is None:
+        return advise([*plan.estimates] * plan.repetitions, cores, executors.default_jobs(), jobs)
+    # The cores of other machines are unknown, so the longest run is judged alone.
+    cores *= executors.join_job()[1] + 1 if executor == executors.MPI else 1
+    return advise([max(plan.estimates, key=lambda own: own.seconds(0))], cores, max(cores, 2))
 
 
 def plan_points(points: list[Point], repetitions: int, out: Path, scenario_yaml: str = "",
@@ -206,7 +218,9 @@ def execute(plan: Plan, jobs: int | None = None, executor: Any = None, progress:
             the output folder cannot be written, or holds files of others in the place of results;
             ExecutorError before anything changes there
     """
+    advice = ""
     if cores := max((task.cores for task in plan.tasks), default=0):
+        advice = _advise_on_cores(plan, cores, jobs, executor) if plan.estimates else ""
         jobs = jobs or max(executors.default_jobs() // cores, 1)
         if executor == executors.MPI:  # all ranks share each run
             executors.join_job()
@@ -214,7 +228,10 @@ def execute(plan: Plan, jobs: int | None = None, executor: Any = None, progress:
                                                for task, cost in plan.costs.items()})
             executor, jobs = None, 1
     with executors.opened(executor, jobs) as (executor, jobs), locked(plan.out):
-        make_runs(plan, begin(plan, replace), jobs, executor, progress)
+        waiting = begin(plan, replace)
+        if advice and waiting:
+            warnings.warn(advice, stacklevel=3)
+        make_runs(plan, waiting, jobs, executor, progress)
         try:
             tables = merge.publish(plan.out, plan.points, plan.repetitions, plan.scenario_yaml, answer)
             merge.withdraw_unfinished(plan.out)
@@ -440,7 +457,7 @@ def sweep(scenario: ScenarioLike, axes: Mapping[str, Iterable[Any]] | None = Non
             warning.
         progress: Whether to show the progress of the sweep, as the command does. This also works in a notebook.
         cores: Number of CPU cores per run. The run's sites or bridged brokers are then simulated in parallel. The
-            results are the same for any number.
+            results are the same for any number. A warning says beforehand if this will probably not be faster.
 
     Raises:
         ScenarioError: A point of the sweep is invalid, or cannot be partitioned for `cores`. No run has started.

@@ -1,0 +1,126 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Estimates from a scenario whether `--cores` makes its runs faster, and says why if it does not."""
+
+from __future__ import annotations
+
+import heapq
+from typing import Iterable, Mapping, NamedTuple, Sequence
+
+from .. import _core
+from .._base.points import parse_quantity
+
+# CPU times [s], fitted to the `cpuSeconds` in the manifests of the runs that doc/several-cores.rst lists, with and
+# without `--cores`, on two cores of an AMD EPYC. On another machine their ratios matter most.
+CLIENT = {"tcp": 80e-6, "tls": 125e-6}  # to create a client and to connect it, by `network.transport`
+ACCEPTED = {"tcp": 10e-6, "tls": 30e-6}  # to accept its connection
+PUBLISHER_PACKET = 3.5e-6
+OTHER_PACKET = 1.3e-6  # at a broker or a subscriber
+REMOTE_PACKET = 0.5e-6  # in addition, at each end of a connection between partitions
+FOREIGN_NODE = 6e-6  # each partition creates the nodes of the others, without their programs
+STEP = 7e-6  # of each partition
+PROCESS = 0.03  # to start a partition and to join its tables
+COMMAND = 1.0  # to start the command and to write the report, on one core
+ROW = 1e-6  # likewise, for each message and each delivery
+
+WORTHWHILE = 1.1  # the minimum speedup that gets no warning
+
+
+class Estimate(NamedTuple):
+    """The expected CPU times of one run [s]."""
+
+    work: Mapping[str, float]  # by partition, what a run without `--cores` spends on its nodes, too
+    overhead: Mapping[str, float]  # by partition, except for the steps
+    stepping: float  # of each partition
+    rows: float  # to merge and summarize its tables
+    lookahead: float  # [s] of simulated time
+    messages_per_lookahead: float  # published and delivered
+
+    def seconds(self, cores: int) -> float:
+        """The wall time of its simulation on some idle cores; 0: without `--cores`."""
+        if not cores:
+            return sum(self.work.values())
+        each = [self.work[name] + self.overhead[name] + self.stepping for name in self.work]
+        return max(sum(each) / cores, *each)
+
+
+def estimate(scenario: _core.Scenario) -> Estimate:
+    """Estimates a scenario without a sweep. @throws ScenarioError if it cannot be partitioned"""
+    names, nanoseconds = _core.partitioning(scenario)
+    counts = dict(zip(names, _core.partition_work(scenario)))
+    transport = scenario.get("network.transport")
+    clients = sum(own["clients"] for own in counts.values())
+    work = {name: own["clients"] * CLIENT[transport] + own["accepted"] * ACCEPTED[transport]
+            + own["publisher_packets"] * PUBLISHER_PACKET + own["other_packets"] * OTHER_PACKET
+            for name, own in counts.items()}
+    overhead = {name: PROCESS + (clients - own["clients"]) * FOREIGN_NODE + own["remote_packets"] * REMOTE_PACKET
+                for name, own in counts.items()}
+    lookahead = nanoseconds / 1e9
+    duration = min(_seconds_of(scenario, "traffic.duration"), _seconds_of(scenario, "timeLimit"))
+    packets = sum(own["publisher_packets"] + own["other_packets"] for own in counts.values())
+    # A step is half a lookahead. Steps in which nothing happens are skipped, which leaves about one for each packet.
+    steps = min(2 * (duration + _seconds_of(scenario, "traffic.startSpread")) / lookahead, packets)
+    return Estimate(work, overhead, steps * STEP, scenario.messages * ROW, lookahead,
+                    scenario.messages * lookahead / max(duration, lookahead))
+
+
+def _seconds_of(scenario: _core.Scenario, key: str) -> float:
+    quantity = parse_quantity(scenario.get(key))
+    return quantity[0] if quantity else 0.0
+
+
+def speedup(runs: Sequence[Estimate], cores: int, machine: int, jobs: int | None = None) -> float:
+    """How many times faster the whole command is with `--cores`.
+
+    @param cores as the option has them @param machine how many cores there are @param jobs as the option has them
+    """
+    serial = COMMAND + sum(run.rows for run in runs)
+    without = _schedule((run.seconds(0) for run in runs), min(jobs or machine, machine))
+    together = _schedule((run.seconds(min(cores, machine)) for run in runs), jobs or max(machine // cores, 1))
+    return (serial + without) / (serial + max(together, sum(run.seconds(1) for run in runs) / machine))
+
+
+def _schedule(seconds: Iterable[float], jobs: int) -> float:
+    """The wall time of runs of which some execute at a time, the longest first."""
+    ends = [0.0] * jobs
+    for own in sorted(seconds, reverse=True):
+        heapq.heapreplace(ends, ends[0] + own)
+    return max(ends)
+
+
+def advise(runs: Sequence[Estimate], cores: int, machine: int, jobs: int | None = None) -> str:
+    """A warning if `--cores` is not worthwhile; else nothing. The arguments are those of `speedup`."""
+    expected = speedup(runs, cores, machine, jobs)
+    if expected >= WORTHWHILE:
+        return ""
+    effect = "slower than" if expected < 1 / WORTHWHILE else "about as fast as"
+    return f"this will probably be {effect} without --cores: {_explain(runs, cores, machine, jobs)}"
+
+
+def _explain(runs: Sequence[Estimate], cores: int, machine: int, jobs: int | None) -> str:
+    """The main reason, and what to do. The longest run stands for all."""
+    run = max(runs, key=lambda own: own.seconds(0))
+    if machine == 1:
+        return "only one core is available; omit --cores"
+    if cores == 1:
+        return "it simulates one partition at a time; omit --cores, or give it a larger number"
+    if min(len(runs), jobs or machine) * 2 > machine and len(runs) > 1:
+        return f"the sweep's {len(runs)} runs already execute in parallel on the {machine} cores; omit --cores"
+    if run.stepping * len(run.work) > max(run.seconds(0) / 2, sum(run.overhead.values())):
+        return (f"the partitions synchronize twice per lookahead ({run.lookahead * 1e3:g} ms), and the number of "
+                f"messages per lookahead is only about {_round(run.messages_per_lookahead)}; omit --cores, or use "
+                "longer delays between the partitions")
+    if run.seconds(0) < COMMAND:
+        return "the simulation takes less than a second on one core; omit --cores"
+    largest = max(run.work, key=lambda name: run.work[name])
+    if (share := run.work[largest] / run.seconds(0)) > 2 / 3:
+        return (f"the partition {largest} has about {round(share * 20) * 5} % of the work; omit --cores, or spread "
+                "the nodes more evenly")
+    return (f"the {len(run.work)} partitions spend too much time on setting up and on exchanging messages; omit "
+            "--cores, or use more cores or fewer partitions")
+
+
+def _round(number: float) -> str:
+    """A number with one significant digit."""
+    return f"{float(f'{number:.0e}'):,g}"
