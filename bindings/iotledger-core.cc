@@ -12,7 +12,7 @@
 
 #include "python-run.h"
 
-#include "ns3/crypto-calibration.h"
+#include "ns3/calibration-file.h"
 #include "ns3/nghttp2-version.h"
 #include "ns3/released-defaults.h"
 #include "ns3/scenario-quantity.h"
@@ -180,11 +180,20 @@ BindRun(py::module_& module)
             },
             Locked());
     BindFuture(module);
-    BindOwnParts(module, run);
-    BindTraces(module, run);
-    BindServe(module, run);
     BindPartitions(module, run);
-    BindCauses(run);
+}
+
+void
+LoadAndBind(const std::string& component)
+{
+    LoadComponent(component);
+    static bool isBound = false;
+    if (component == "python" && !std::exchange(isBound, true))
+    {
+        auto module = py::module_::import("iotledger._core");
+        auto run = py::reinterpret_borrow<py::class_<PythonRun>>(py::type::of<PythonRun>());
+        BIND_PLUG_INS(module, run);
+    }
 }
 
 void
@@ -193,6 +202,10 @@ RunCalibration(const std::string& path,
                const std::string& openssl,
                const std::string& extend)
 {
+    {
+        const Ns3Lock lock;
+        CALIBRATE.Load();
+    }
     py::gil_scoped_release release;
     const auto report = [&](const std::string& operation, double fraction) {
         py::gil_scoped_acquire acquire;
@@ -202,7 +215,7 @@ RunCalibration(const std::string& path,
             throw py::error_already_set();
         }
     };
-    Calibrate(path, report, openssl, extend);
+    CALIBRATE(path, report, openssl, extend);
 }
 
 py::list
@@ -213,7 +226,7 @@ DescribeKeys()
                                    "groups", "texts", "names", "nodes", "own", "free"};
     // clang-format on
     static_assert(std::size(SHAPES) == static_cast<std::size_t>(ScenarioShape::FREE) + 1);
-    Section::Get("fabric"); // its library has the classes of some attributes
+    Section::Get("platform"); // its component and those below have the classes of some attributes
     py::list rows;
     for (const auto& key : ScenarioSchema::GetKeys())
     {
@@ -350,10 +363,10 @@ DescribeVersions()
 PYBIND11_MODULE(_core, m)
 {
     m.doc() = "The compiled part of iotledger.";
-    Section::SetLibraryBuilder(
-        [] { py::module_::import("iotledger._runs.ledger_library").attr("build")(); });
-    Section::SetWifiLibraryBuilder(
-        [] { py::module_::import("iotledger._runs.ledger_library").attr("build")("wifi"); });
+    SetComponentBuilder([](const std::string& component) {
+        const py::gil_scoped_acquire acquire;
+        py::module_::import("iotledger._runs.ledger_library").attr("build")(component);
+    });
     py::register_exception<ScenarioError>(m, "ScenarioError", PyExc_ValueError).doc() =
         "The scenario is invalid. The one-line message says where, and what was expected.";
     py::register_exception<RunError>(m, "RunError", PyExc_RuntimeError).doc() =
@@ -462,6 +475,12 @@ PYBIND11_MODULE(_core, m)
           py::arg("openssl") = "",
           py::arg("extend") = "",
           "Measures this machine into a crypto profile; progress(operation, fraction) is called.");
+    m.def("load_component",
+          &LoadAndBind,
+          py::arg("name"),
+          Locked(),
+          "Loads a part of the simulator, which is built if need be. The component `python` adds "
+          "the classes and methods for plug-ins, trace sources, serve and trace to this module.");
     m.def("schema", &DescribeKeys, Locked(), "Lists all scenario keys, with defaults and help.");
     m.def("faults", &DescribeFaults, Locked(), "The fault types of all sections.");
     m.def("tables", &DescribeTables, Locked(), "The result tables, each with its columns of text.");

@@ -74,7 +74,7 @@ py::list
 DescribePartitionWork(const Scenario& scenario)
 {
     py::list rows;
-    for (const auto& own : EstimatePartitionWork(scenario.GetPoint()))
+    for (const auto& own : ESTIMATE_PARTITION_WORK(scenario.GetPoint()))
     {
         rows.append(py::dict(py::arg("clients") = own.clients,
                              py::arg("accepted") = own.accepted,

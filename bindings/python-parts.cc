@@ -605,5 +605,12 @@ BindOwnParts(py::module_& module, py::class_<PythonRun>& run)
     run.def("register", &Register, py::arg("kind"), py::arg("name"), py::arg("make"));
 }
 
+const ComponentDefinition PLUG_IN_BINDINGS(BIND_PLUG_INS, [](py::module_& module, auto& run) {
+    BindOwnParts(module, run);
+    BindTraces(module, run);
+    BindServe(module, run);
+    BindCauses(run);
+});
+
 } // namespace iotledger
 } // namespace ns3

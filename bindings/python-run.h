@@ -7,6 +7,7 @@
 #ifndef PYTHON_RUN_H
 #define PYTHON_RUN_H
 
+#include "ns3/library-component.h"
 #include "ns3/lifeline.h"
 #include "ns3/scenario.h"
 #include "ns3/simulation.h"
@@ -38,7 +39,7 @@ class Chaincode;
  * ns-3 is not thread-safe: even reading a scenario copies pointers to attributes, whose reference
  * counts are not atomic. The run hands the lock over between two events. Locks may be nested.
  */
-class Ns3Lock
+class PYBIND11_EXPORT Ns3Lock
 {
   public:
     Ns3Lock(); //!< releases the GIL while it waits
@@ -57,7 +58,7 @@ using Locked = py::call_guard<Ns3Lock>; //!< for functions that any thread may c
  * may copy and free callbacks that hold objects of Python; other threads get the GIL whenever
  * Python runs, at least every 20 ms. Any other run holds the Ns3Lock instead.
  */
-class PythonRun
+class PYBIND11_EXPORT PythonRun
 {
   public:
     /// Waits for the run of another thread to be closed: ns-3 has one simulator for each process.
@@ -187,10 +188,10 @@ py::object MakeSleep(PythonRun& run, const py::object& toSeconds);
  * @return `publish(topic, payload, size, qos, retain, future)`, which returns whether it may be a
  * step of an endless loop
  */
-py::object MakePublish(DeviceNode& node,
-                       const py::object& toBytes,
-                       const py::type& ack,
-                       const py::tuple& outcomes);
+PYBIND11_EXPORT py::object MakePublish(DeviceNode& node,
+                                       const py::object& toBytes,
+                                       const py::type& ack,
+                                       const py::tuple& outcomes);
 
 /// @param invoke gets a Stub and the arguments, and returns status, message and payload
 std::shared_ptr<Chaincode> MakePythonChaincode(py::object invoke);
@@ -203,6 +204,10 @@ void BindTraces(py::module_& module, py::class_<PythonRun>& run);     //!< see p
 void BindServe(py::module_& module, py::class_<PythonRun>& run);      //!< see python-serve.cc
 void BindPartitions(py::module_& module, py::class_<PythonRun>& run); //!< see python-partition.cc
 void BindCauses(py::class_<PythonRun>& run);                          //!< see python-causes.cc
+
+/// Binds what a run without plug-ins does not need: parts, traces, serve and causes.
+inline constexpr ComponentFunction<void(py::module_& module, py::class_<PythonRun>& run)>
+    BIND_PLUG_INS{"python", "BIND_PLUG_INS"};
 
 } // namespace iotledger
 } // namespace ns3

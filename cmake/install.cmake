@@ -55,11 +55,11 @@ install(FILES "${CMAKE_BINARY_DIR}/iot-ledger.pc" DESTINATION "${CMAKE_INSTALL_L
 
 # From there to lib/, to Debian's folder in it, or to one in the package: to install elsewhere links nothing anew.
 set_target_properties(
-  _core
+  iot-ledger-python
   PROPERTIES INSTALL_RPATH
              "$ORIGIN/../../..;$ORIGIN/../../../${CMAKE_LIBRARY_ARCHITECTURE};$ORIGIN/lib"
 )
-install(TARGETS _core LIBRARY DESTINATION "${iot_ledger_package}")
+install(TARGETS iot-ledger-python LIBRARY DESTINATION "${iot_ledger_package}")
 install(DIRECTORY analysis/iotledger/ DESTINATION "${iot_ledger_package}" PATTERN __pycache__ EXCLUDE)
 iot_ledger_find_way(iot_ledger_way_to_data "${iot_ledger_package}" "${iot_ledger_data_folder}")
 configure_file(cmake/installed.py.in installed.py @ONLY)
@@ -77,7 +77,7 @@ install(PROGRAMS "${CMAKE_BINARY_DIR}/iot-ledger" DESTINATION "${CMAKE_INSTALL_B
 install(DIRECTORY profiles scenarios schema DESTINATION "${iot_ledger_data_folder}")
 install(FILES LICENSE LICENSE-OpenSSL-exception CITATION.cff DESTINATION "${CMAKE_INSTALL_DOCDIR}")
 
-# What `cpack` packs: all of the above, built by the targets runtime, iot-ledger-fabric and iot-ledger-wifi.
+# What `cpack` packs: all of the above, built by the target `installed`.
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
 set(CPACK_STRIP_FILES ON)
@@ -96,7 +96,7 @@ string(JOIN ", " CPACK_DEBIAN_PACKAGE_DEPENDS
        "python3 (>= ${Python_VERSION_MAJOR}.${Python_VERSION_MINOR})"
        "python3 (<< ${Python_VERSION_MAJOR}.${next_python})" libjemalloc2
        python3-numpy python3-pandas python3-matplotlib python3-jinja2 python3-yaml python3-rich python3-cloudpickle
-       python3-scipy
+       python3-pil python3-scipy
 )
 set(CPACK_DEBIAN_PACKAGE_SUGGESTS "libns3-dev, g++, cmake") # for programs of one's own
 include(CPack)

@@ -286,7 +286,6 @@ CheckRadios(const ScenarioPoint& point, const Links& links, const Warn& warn)
         return;
     }
     std::map<std::string, std::pair<uint32_t, double>> cells; // by profile: nodes and utilization
-    const auto names = point.Get<TrafficSettings>().GetNodeNames();
     const auto stations = SelectStations(point);
     uint32_t number = 0;
     for (const auto& group : point.Get<TrafficSettings>().publishers)
@@ -300,7 +299,7 @@ CheckRadios(const ScenarioPoint& point, const Links& links, const Warn& warn)
                             std::max(group.count * duration.GetSeconds(), 1e-9); // [bit/s] of each
         for (uint32_t i = 0; i < group.count; ++i)
         {
-            const auto& name = names[number++];
+            const auto name = group.GetNodeName(++number);
             const auto& link = links.Find(name, "profile");
             if (!isKnown || !isRadio(link) || stations.Matches(name))
             {

@@ -8,6 +8,7 @@
 #include "ns3/name-list.h"
 #include "ns3/section.h"
 
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -202,6 +203,26 @@ GetSections()
         return all;
     }();
     return sections;
+}
+
+std::string
+FindComponent(const std::string& name)
+{
+    static const std::map<std::string, std::string> components{
+        {"anchoring", "platform"},
+        {"deviceLedger", "platform"},
+        {"fabric", "ledger"},
+        {"guestLedger", "platform"},
+        {"guestMqtt", "tools"},
+        {"keyLedger", "platform"},
+        {"platform", "platform"},
+        {"serve", "tools"},
+        {"storage", "platform"},
+        {"wifi", "wifi"},
+        {"workload", "ledger"},
+    };
+    const auto found = components.find(name.substr(0, name.find('.')));
+    return found == components.end() ? "mqtt" : found->second;
 }
 
 } // namespace iotledger

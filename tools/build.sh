@@ -126,3 +126,13 @@ build_targets() { # build_targets TARGET...
         compile_python
     } 9>"$build/.lock"
 }
+
+# Does so for the Python module too, and for every component that is there: all libraries must fit each other.
+build_runtime() { # build_runtime [TARGET]...
+    local library components=()
+    for library in "$build"/lib/libiot-ledger-*.so; do
+        library=${library##*/libiot-ledger-}
+        [[ $library == "*.so" ]] || components+=("component-${library%.so}")
+    done
+    build_targets runtime "${components[@]}" "$@"
+}

@@ -27,7 +27,7 @@ SCRIPT
 # package. Others that build or install meanwhile wait.
 with_layout() { # with_layout PREFIX PYTHON_FOLDER FOLDER COMMAND...
     local into=${3:+$3/}
-    build_targets runtime iot-ledger-fabric iot-ledger-wifi
+    build_targets installed
     {
         flock 9
         configure -DCMAKE_INSTALL_PREFIX="$1" -DIOT_LEDGER_PYTHON_FOLDER="$2" -DCMAKE_INSTALL_LIBDIR="${into}lib" \

@@ -28,7 +28,8 @@ VAGUE = {"def take(self) -> list": "def take(self) -> List[Tuple[int, int, bytes
 def make() -> str:
     """Returns the text of the file."""
     with tempfile.TemporaryDirectory() as folder:
-        subprocess.run([sys.executable, "-c", "from mypy.stubgen import main; main()", "--quiet",
+        program = "from iotledger import _core; _core.load_component('python'); from mypy.stubgen import main; main()"
+        subprocess.run([sys.executable, "-c", program, "--quiet",
                         "--include-private", "--module", _core.__name__, "--output", folder], check=True)
         text = Path(folder, "iotledger", "_core.pyi").read_text(encoding="utf-8").partition("\n")[2]
     for name, member in vars(_core.Scenario).items():

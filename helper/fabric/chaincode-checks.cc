@@ -126,5 +126,7 @@ NameProcessOwner(const ScenarioPoint& scenario,
     return sharing == "per-organization" ? organization.name : organization.GetNodeName(peer);
 }
 
+const ComponentDefinition CHAINCODE_CHECKS(CHECK_CHAINCODE_PROGRAMS, CheckChaincodePrograms);
+
 } // namespace iotledger
 } // namespace ns3

@@ -7,6 +7,7 @@
 #ifndef CHAINCODE_CHECKS_H
 #define CHAINCODE_CHECKS_H
 
+#include "ns3/library-component.h"
 #include "ns3/organization-spec.h"
 
 #include <string>
@@ -32,6 +33,11 @@ std::string NameProcessOwner(const ScenarioPoint& scenario,
                              const ChaincodeSource& source,
                              const OrganizationSpec& organization,
                              uint32_t peer);
+
+/// Calls CheckChaincodePrograms.
+inline constexpr ComponentFunction<decltype(CheckChaincodePrograms)> CHECK_CHAINCODE_PROGRAMS{
+    "ledger-extras",
+    "CHECK_CHAINCODE_PROGRAMS"};
 
 } // namespace iotledger
 } // namespace ns3

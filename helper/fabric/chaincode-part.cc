@@ -321,19 +321,11 @@ class ChaincodePart : public SimulationPart
     std::string m_failure;                                //!< the first
 };
 
+const ComponentDefinition CHAINCODE_PART(ADD_CHAINCODE_PART,
+                                         [](Simulation& simulation, auto& settings) {
+                                             simulation.Add<ChaincodePart>(settings);
+                                         });
+
 } // namespace
-
-void
-AddChaincodePart(Simulation& simulation, FabricNetwork::Settings& settings)
-{
-    const auto specs = ReadChaincodes(simulation.GetNetwork().scenario);
-    if (std::any_of(specs.begin(), specs.end(), [](const auto& spec) {
-            return ChaincodeSource(spec.source).IsProgram();
-        }))
-    {
-        simulation.Add<ChaincodePart>(settings);
-    }
-}
-
 } // namespace iotledger
 } // namespace ns3

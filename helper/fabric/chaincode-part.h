@@ -8,6 +8,7 @@
 #define CHAINCODE_PART_H
 
 #include "ns3/fabric-network.h"
+#include "ns3/library-component.h"
 
 namespace ns3
 {
@@ -19,10 +20,11 @@ class Simulation;
 /**
  * Has real processes execute those chaincodes of @p settings that the scenario names by a path or
  * an address. A part of their own builds, starts and stops them, and writes the folder `logs`: what
- * each has printed, and in `functions.json` the real and the simulated time of each function. It
- * does nothing if there are no such chaincodes. Internal.
+ * each has printed, and in `functions.json` the real and the simulated time of each function.
+ * Internal.
  */
-void AddChaincodePart(Simulation& simulation, FabricNetwork::Settings& settings);
+inline constexpr ComponentFunction<void(Simulation& simulation, FabricNetwork::Settings& settings)>
+    ADD_CHAINCODE_PART{"ledger-extras", "ADD_CHAINCODE_PART"};
 
 } // namespace iotledger
 } // namespace ns3

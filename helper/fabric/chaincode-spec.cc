@@ -193,5 +193,14 @@ CheckChaincodes(const ScenarioFields& scenario, const std::vector<OrganizationSp
     }
 }
 
+bool
+HasChaincodePrograms(const ScenarioFields& scenario)
+{
+    const auto specs = ReadChaincodes(scenario);
+    return std::any_of(specs.begin(), specs.end(), [](const auto& spec) {
+        return ChaincodeSource(spec.source).IsProgram();
+    });
+}
+
 } // namespace iotledger
 } // namespace ns3

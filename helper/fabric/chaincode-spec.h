@@ -46,6 +46,9 @@ std::vector<ChaincodeSpec> ReadChaincodes(const ScenarioFields& scenario);
 void CheckChaincodes(const ScenarioFields& scenario,
                      const std::vector<OrganizationSpec>& organizations);
 
+/// @return whether a real process executes one of the scenario's chaincodes.
+bool HasChaincodePrograms(const ScenarioFields& scenario);
+
 } // namespace iotledger
 } // namespace ns3
 

@@ -95,7 +95,7 @@ ReadIndexEntry(const ScenarioValue& entry, const std::string& name)
     definition.Erase("collection");
     try
     {
-        return {collection.text, CouchIndex::Parse(WriteIndexJson(definition))};
+        return {collection.text, PARSE_COUCH_INDEX(WriteIndexJson(definition))};
     }
     catch (const std::invalid_argument& error)
     {
@@ -177,7 +177,7 @@ struct IndexFiles
         }
         try
         {
-            entries.push_back(MakeIndexEntry(collection, CouchIndex::Parse(text)));
+            entries.push_back(MakeIndexEntry(collection, PARSE_COUCH_INDEX(text)));
         }
         catch (const CouchIndex::Refusal& error)
         {
@@ -296,6 +296,7 @@ ReadStateDatabase(ScenarioPoint& point)
     }
     if (areUsed)
     {
+        MAKE_COUCH_STATE.Load();
         ReadCouchIndexes(point);
     }
 }

@@ -8,6 +8,7 @@
 
 #include "ns3/caliper-network.h"
 #include "ns3/chaincode-checks.h"
+#include "ns3/chaincode-spec.h"
 #include "ns3/collection-keys.h"
 #include "ns3/configtx-keys.h"
 #include "ns3/couch-indexes.h"
@@ -17,6 +18,7 @@
 #include "ns3/network-section.h"
 #include "ns3/node-group.h"
 #include "ns3/ordering-settings.h"
+#include "ns3/platform-chaincode.h"
 #include "ns3/rate-recording.h"
 #include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
@@ -246,6 +248,24 @@ PrintFaultsByNode(const ScenarioPoint& point, ScenarioValue& printed)
     printed.Put("faults", std::move(faults));
 }
 
+/// Loads what the run will need, so that it is built before any run starts.
+void
+LoadChosenComponents(const ScenarioPoint& point)
+{
+    if (point.GetText("fabric.OrdererType") == "BFT" ||
+        point.Get<LedgerSettings>().workload.RunsModules())
+    {
+        CHECK_CHAINCODE_PROGRAMS.Load(); // its component has these, too
+    }
+    for (const auto& spec : ReadChaincodes(point))
+    {
+        if (spec.source == "iot-service-platform")
+        {
+            MAKE_PLATFORM_CHAINCODE.Load();
+        }
+    }
+}
+
 class FabricSection : public Section
 {
   public:
@@ -313,8 +333,12 @@ class FabricSection : public Section
         TakeFaults(point, point.GetSettings<LedgerSettings>()); // they have their nodes now
         CheckLedger(point);
         ReadStartDate(point);
-        CheckChaincodePrograms(point, point.Get<LedgerSettings>().organizations);
+        if (HasChaincodePrograms(point))
+        {
+            CHECK_CHAINCODE_PROGRAMS(point, point.Get<LedgerSettings>().organizations);
+        }
         CheckCollections(point);
+        LoadChosenComponents(point);
     }
 
     void Print(const ScenarioPoint& point, ScenarioValue& printed) const override

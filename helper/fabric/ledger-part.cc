@@ -10,6 +10,7 @@
 #include "ns3/boolean.h"
 #include "ns3/chaincode-costs.h"
 #include "ns3/chaincode-part.h"
+#include "ns3/chaincode-spec.h"
 #include "ns3/couch-db-servers.h"
 #include "ns3/fabric-client-costs.h"
 #include "ns3/fabric-cost-factors.h"
@@ -40,7 +41,10 @@ namespace
 
 const PartMaker LEDGER_PART("fabric", [](Simulation& simulation) {
     auto settings = MakeLedgerSettings(simulation.GetNetwork().scenario);
-    AddChaincodePart(simulation, settings);
+    if (HasChaincodePrograms(simulation.GetNetwork().scenario))
+    {
+        ADD_CHAINCODE_PART(simulation, settings);
+    }
     simulation.Add<LedgerPart>(std::move(settings));
 });
 
@@ -422,11 +426,8 @@ LedgerPart::InstallModules(int64_t stream)
     {
         return 0;
     }
-    m_modules = std::make_unique<ModuleWorkers>(m_network.scenario,
-                                                m_fabric,
-                                                m_settings,
-                                                *m_workload,
-                                                *m_submitter);
+    m_modules =
+        MAKE_MODULE_WORKERS(m_network.scenario, m_fabric, m_settings, *m_workload, *m_submitter);
     m_modules->SetStepEndedCallback([this](const std::string& label) {
         m_recorder.HandleRoundEnded(label);
         EndConnections();

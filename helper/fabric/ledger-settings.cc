@@ -10,9 +10,9 @@
 #include "ns3/chaincode-spec.h"
 #include "ns3/collection-keys.h"
 #include "ns3/fabric-section.h"
-#include "ns3/iot-service-platform.h"
 #include "ns3/key-value-chaincode.h"
 #include "ns3/ordering-settings.h"
+#include "ns3/platform-chaincode.h"
 #include "ns3/start-date.h"
 
 namespace ns3
@@ -23,7 +23,7 @@ namespace iotledger
 namespace
 {
 
-constexpr const char* APPLICATION_ENDORSEMENT = "Endorsement"; // the policy of /Channel/Application
+constexpr const char* ENDORSEMENT_NAME = "Endorsement"; // the policy of /Channel/Application
 
 ChannelConfig
 MakeChannelConfig(const ScenarioPoint& scenario)
@@ -39,7 +39,7 @@ MakeChannelConfig(const ScenarioPoint& scenario)
     {
         ApplyPolicies(policies, *groups.at(group));
     }
-    config.applicationPolicies.insert_or_assign(APPLICATION_ENDORSEMENT,
+    config.applicationPolicies.insert_or_assign(ENDORSEMENT_NAME,
                                                 ParsePolicyRule(scenario.GetText("fabric.policy")));
     config.acls = ledger.acls;
     return config;
@@ -103,7 +103,7 @@ MakeChaincode(const std::string& name)
     }
     if (name == "iot-service-platform")
     {
-        return std::make_shared<IotServicePlatform>();
+        return MAKE_PLATFORM_CHAINCODE();
     }
     if (name == "key-value")
     {

@@ -571,5 +571,9 @@ ModuleWorkers::Fail(uint32_t worker, const std::string& reason)
     Simulator::Stop();
 }
 
+const ComponentDefinition MODULE_WORKERS_MAKER(MAKE_MODULE_WORKERS, [](auto&... arguments) {
+    return std::make_unique<ModuleWorkers>(arguments...);
+});
+
 } // namespace iotledger
 } // namespace ns3

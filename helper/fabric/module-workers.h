@@ -9,6 +9,7 @@
 
 #include "ns3/caliper-network.h"
 #include "ns3/ledger-submitter.h"
+#include "ns3/library-component.h"
 #include "ns3/workload-run.h"
 
 #include <deque>
@@ -50,24 +51,26 @@ class ModuleWorkers : public ModuleRunner
     ~ModuleWorkers() override;
 
     /// @param ended called when a module has initialized or cleaned up, with the label of that step
-    void SetStepEndedCallback(std::function<void(const std::string& label)> ended);
+    virtual void SetStepEndedCallback(std::function<void(const std::string& label)> ended);
 
-    int64_t AssignStreams(int64_t stream); //!< for the modules' seeds @return how many it took
+    virtual int64_t AssignStreams(
+        int64_t stream); //!< for the modules' seeds @return how many it took
 
     void Initialize(uint32_t round, std::function<void()> done) override;
     void SubmitTransaction(uint32_t worker) override;
     void CleanUp(std::function<void()> done) override;
 
-    void Stop();    //!< ends the processes; the modules hear of nothing more
-    void EndStep(); //!< ends an initialization or cleanup that the end of the run has cut short
+    virtual void Stop();    //!< ends the processes; the modules hear of nothing more
+    virtual void EndStep(); //!< ends an initialization or cleanup that the end of the run has cut
+                            //!< short
 
     /// @return one line, followed by the last lines of the log; empty if no module has failed
-    const std::string& GetFailure() const;
-    const std::vector<std::string>& GetWarnings() const;
+    virtual const std::string& GetFailure() const;
+    virtual const std::vector<std::string>& GetWarnings() const;
 
     /// Writes what the modules have printed to caliper.log, and their files to workspace/, if there
     /// are any. @throws std::runtime_error
-    void Write(const std::string& folder) const;
+    virtual void Write(const std::string& folder) const;
 
   private:
     struct Worker
@@ -130,6 +133,14 @@ class ModuleWorkers : public ModuleRunner
     std::vector<std::string> m_warnings;
     std::string m_log;
 };
+
+/// Has the arguments of ModuleWorkers' constructor.
+inline constexpr ComponentFunction<std::unique_ptr<ModuleWorkers>(const ScenarioPoint&,
+                                                                  const FabricNetwork&,
+                                                                  const FabricNetwork::Settings&,
+                                                                  WorkloadRun&,
+                                                                  LedgerSubmitter&)>
+    MAKE_MODULE_WORKERS{"ledger-extras", "MAKE_MODULE_WORKERS"};
 
 } // namespace iotledger
 } // namespace ns3

@@ -59,7 +59,10 @@ struct StepBoard::Shared
 
     void lock()
     {
-        pthread_mutex_lock(&mutex);
+        if (pthread_mutex_lock(&mutex) == EOWNERDEAD) // the parent will notice, and end the run
+        {
+            pthread_mutex_consistent(&mutex);
+        }
     }
 
     void unlock()
@@ -111,6 +114,7 @@ StepBoard::StepBoard(uint32_t count, uint32_t cores)
     pthread_mutexattr_t attributes;
     pthread_mutexattr_init(&attributes);
     pthread_mutexattr_setpshared(&attributes, PTHREAD_PROCESS_SHARED);
+    pthread_mutexattr_setrobust(&attributes, PTHREAD_MUTEX_ROBUST);
     pthread_mutex_init(&m_shared->mutex, &attributes);
     pthread_mutexattr_destroy(&attributes);
     m_shared->idleCores = cores;

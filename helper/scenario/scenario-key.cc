@@ -6,6 +6,7 @@
 
 #include "scenario-key.h"
 
+#include "ns3/library-component.h"
 #include "ns3/name-list.h"
 #include "ns3/own-parts.h"
 #include "ns3/program-name.h"
@@ -350,7 +351,7 @@ ScenarioKey::GetInformation() const
     TypeId::AttributeInformation info;
     if (!TypeId::LookupByNameFailSafe(m_type, &type))
     {
-        Section::OpenLibrary(); // has the other classes, if it is built
+        LoadComponent(FindComponent(m_name));
     }
     if (!TypeId::LookupByNameFailSafe(m_type, &type) ||
         !type.LookupAttributeByName(m_attribute, &info))

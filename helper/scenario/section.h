@@ -7,7 +7,6 @@
 #ifndef SECTION_H
 #define SECTION_H
 
-#include <functional>
 #include <stdexcept>
 #include <string>
 
@@ -33,19 +32,9 @@ class Section
     explicit Section(const std::string& name); //!< makes it the one that Get returns
     virtual ~Section() = default;
 
-    /// @return the section of this name, whose library is loaded if need be: that of OpenLibrary,
-    /// or for `wifi` one that alone links ns-3's Wi-Fi (iot_ledger_wifi_sources).
+    /// @return the section of this name, whose component (library-component.h) is loaded if need be
     /// @throws std::runtime_error if it cannot be loaded
     static const Section& Get(const std::string& name);
-
-    /// Loads the library of the sections that take longer to build than all else, and that many
-    /// scenarios do without: iot_ledger_fabric_sources in cmake/sources.cmake. In an ns-3 tree a
-    /// module is one library, and nothing has to be loaded. @return whether it is loaded now
-    static bool OpenLibrary();
-
-    /// Says how Get builds that library if it is not there. @param build may throw
-    static void SetLibraryBuilder(std::function<void()> build);
-    static void SetWifiLibraryBuilder(std::function<void()> build); //!< likewise
 
     /// Adds to a scenario as written what stands for keys of it, such as the contents of a file.
     virtual void Expand(ScenarioValue& /* written */, const ScenarioParts& /* parts */) const
@@ -68,6 +57,10 @@ class Section
     {
     }
 };
+
+/// @return the component of a section, or of the class behind a key, that is not in the base. It is
+/// defined with the list of sections.
+std::string FindComponent(const std::string& name);
 
 } // namespace iotledger
 } // namespace ns3

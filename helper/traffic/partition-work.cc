@@ -129,5 +129,7 @@ EstimatePartitionWork(const ScenarioPoint& scenario)
     return tally.GetWork();
 }
 
+const ComponentDefinition PARTITION_WORK(ESTIMATE_PARTITION_WORK, EstimatePartitionWork);
+
 } // namespace iotledger
 } // namespace ns3

@@ -7,6 +7,8 @@
 #ifndef PARTITION_WORK_H
 #define PARTITION_WORK_H
 
+#include "ns3/library-component.h"
+
 #include <vector>
 
 namespace ns3
@@ -35,6 +37,11 @@ struct PartitionWork
  * than others. @throws ScenarioError if the scenario cannot be partitioned
  */
 std::vector<PartitionWork> EstimatePartitionWork(const ScenarioPoint& scenario);
+
+/// Calls EstimatePartitionWork.
+inline constexpr ComponentFunction<decltype(EstimatePartitionWork)> ESTIMATE_PARTITION_WORK{
+    "mqtt",
+    "ESTIMATE_PARTITION_WORK"};
 
 } // namespace iotledger
 } // namespace ns3

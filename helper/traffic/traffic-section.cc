@@ -30,15 +30,6 @@ const std::string SUBSCRIBERS = "traffic.subscribers";
 const std::string DURATION = "traffic.duration";
 const std::string NODE = "{node}";
 
-/// @param number of the publisher among those of all groups, from 1
-std::string
-NamePublisher(const PublisherGroup& group, uint32_t number)
-{
-    const auto name = group.fields.find("name");
-    return "publisher" + std::to_string(number) +
-           (name == group.fields.end() ? "" : "." + name->second);
-}
-
 SubscriberGroup
 ReadSubscribers(ScenarioFields& entry, const std::string& qos)
 {
@@ -96,7 +87,7 @@ WarnOfSleep(ScenarioPoint& point)
     {
         if (group.fields.at("sleep") == "true")
         {
-            WarnOfUnknownSleepPower(point, NamePublisher(group, first));
+            WarnOfUnknownSleepPower(point, group.GetNodeName(first));
         }
         first += group.count;
     }
@@ -257,7 +248,7 @@ TrafficSettings::GetNodeNames() const
     {
         for (uint32_t i = 0; i < group.count; ++i)
         {
-            names.push_back(NamePublisher(group, static_cast<uint32_t>(names.size() + 1)));
+            names.push_back(group.GetNodeName(static_cast<uint32_t>(names.size() + 1)));
         }
     }
     const auto others = NameNodes("subscriber", CountNodes(subscribers));
@@ -332,7 +323,7 @@ FindReach(const TrafficSettings& traffic)
         for (uint32_t i = 0; i < (areAlike ? 1 : group.count); ++i)
         {
             std::set<std::size_t> reached;
-            const auto topic = group.GetTopic(NamePublisher(group, number + i));
+            const auto topic = group.GetTopic(group.GetNodeName(number + i));
             for (const auto& match : tree.FindSubscriptions(topic, MqttTopicTree::NOBODY))
             {
                 const Filter& filter = filters[match.subscriber];

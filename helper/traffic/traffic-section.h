@@ -24,6 +24,14 @@ struct PublisherGroup : NodeGroup
     std::string topic; //!< {node} in it stands for the node's name
 
     std::string GetTopic(const std::string& node) const; //!< of one of its nodes
+
+    /// @param number of one of its nodes among all publishers, from 1 on
+    std::string GetNodeName(uint32_t number) const
+    {
+        const auto name = fields.find("name");
+        return "publisher" + std::to_string(number) +
+               (name == fields.end() ? "" : "." + name->second);
+    }
 };
 
 /// A group of nodes that subscribe alike. @ingroup iot-ledger

@@ -118,7 +118,7 @@ class DeviceNode : public Object, public Crashable
 
     const std::string& GetName() const;
     uint32_t GetNumber() const;
-    bool IsConnected() const; //!< to its broker
+    virtual bool IsConnected() const; //!< to its broker
 
     /// Connects again after Disconnect or DeepSleep; the radio joins its network first. The
     /// program's HandleConnected reports success. A device in DeepSleep connects when it has woken.
@@ -149,7 +149,7 @@ class DeviceNode : public Object, public Crashable
     void Compute(Time work, std::function<void()> done);
 
     /// Publishes a message. One of QoS 1 or 2 waits while there is no connection.
-    void Publish(MqttPublish message, Done<Publication> done);
+    virtual void Publish(MqttPublish message, Done<Publication> done);
 
     /// @param done gets whether the broker has granted the subscription
     void Subscribe(const std::string& filter, uint8_t qos, Done<bool> done);

@@ -68,12 +68,6 @@ MqttClient::SetClientId(std::string clientId)
     m_clientId = std::move(clientId);
 }
 
-const std::string&
-MqttClient::GetClientId() const
-{
-    return m_clientId;
-}
-
 void
 MqttClient::SetRemote(const Address& remote)
 {

@@ -8,6 +8,8 @@
 
 #include "platform-registries.h"
 
+#include "ns3/platform-chaincode.h"
+
 #include <utility>
 
 namespace ns3
@@ -198,6 +200,10 @@ IotServicePlatform::AddServiceBroker()
         return std::string();
     });
 }
+
+const ComponentDefinition PLATFORM_CHAINCODE_MAKER(MAKE_PLATFORM_CHAINCODE, [] {
+    return std::make_shared<IotServicePlatform>();
+});
 
 } // namespace iotledger
 } // namespace ns3

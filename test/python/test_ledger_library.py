@@ -1,14 +1,17 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The library of ledgers is loaded, and built, for the first scenario that has one."""
+"""A component of the simulator is loaded, and built, for the first scenario that needs it."""
 
 import hashlib
 import os
+import re
 import shutil
 import subprocess
 import sys
 from pathlib import Path
+
+import pytest
 
 from iotledger._store import manifest
 
@@ -19,7 +22,7 @@ import iotledger as il
 from iotledger import ledger_library, manifest
 
 def is_loaded():
-    return "libns3-iot-ledger-fabric" in open("/proc/self/maps").read()
+    return "libiot-ledger-ledger" in open("/proc/self/maps").read()
 
 il.Scenario.parse("keyVerification: { devices: 3 }")
 assert not is_loaded()
@@ -32,20 +35,21 @@ il.Scenario.parse("fabric: {}\\nworkload: { rounds: [{ label: a, operation: Crea
 
 
 def read(folder, code, *arguments):
-    """Runs code where the first library, of two that belong together, is found in a folder."""
-    shutil.copy(LIBRARIES / "libns3-iot-ledger.so", folder)
+    """Runs code where only the components `base` and `mqtt` are built, in a folder."""
+    for component in ("base", "mqtt"):
+        shutil.copy(LIBRARIES / f"libiot-ledger-{component}.so", folder)
     return subprocess.run([sys.executable, "-c", READ + code, *map(str, arguments)],
                           env={**os.environ, "LD_LIBRARY_PATH": f"{folder}:{os.environ.get('LD_LIBRARY_PATH', folder)}"},
                           capture_output=True, text=True, check=False)
 
 
 def test_a_ledger_is_built_and_loaded_when_a_scenario_has_one(tmp_path):
-    done = read(tmp_path, "ledger_library.build = lambda: shutil.copy(sys.argv[1], sys.argv[2])\n"
+    done = read(tmp_path, "ledger_library.build = lambda name: shutil.copy(sys.argv[1], sys.argv[2])\n"
                 + LEDGER + "assert is_loaded()\n"
                 "manifest.program_digest.cache_clear()\n"
                 "assert manifest.run_digest('keyVerification: {}', 1) == others  # still good\n"
                 "assert manifest.program_digest(True) != manifest.program_digest(False)",
-                LIBRARIES / "libns3-iot-ledger-fabric.so", tmp_path)
+                LIBRARIES / "libiot-ledger-ledger.so", tmp_path)
     assert (done.returncode, done.stderr) == (0, "")
 
 
@@ -60,3 +64,46 @@ def test_a_library_is_known_by_its_build_id_or_else_by_its_digest(tmp_path):
         subprocess.run(["g++", "-shared", f"-Wl,--build-id={style}", "-o", tmp_path / "a.so", "-lc"], check=True)
         found.append(manifest.build_id(tmp_path / "a.so"))
     assert found == ["ab" * 20, hashlib.sha256((tmp_path / "a.so").read_bytes()).hexdigest()]
+
+
+LOADED = """
+import re, sys
+import iotledger as il
+from iotledger._store import manifest
+
+def loaded():
+    return set(re.findall(r"libiot-ledger-([a-z-]+)[.]so", open("/proc/self/maps").read())) - {"base"}
+
+scenario = il.Scenario.load(sys.argv[1])
+for setting in sys.argv[2:]:
+    scenario = scenario.set(*setting.split("="))
+print(*sorted(loaded()))
+print(*sorted(manifest.components_of(scenario.core.to_yaml())))
+"""
+
+
+@pytest.mark.parametrize("arguments, loaded, counted", [
+    ("scenarios/quickstart.yaml", "mqtt", "mqtt"),
+    ("scenarios/fabric-quickstart.yaml", "ledger", "ledger"),
+    ("scenarios/fabric-quickstart.yaml fabric.orderers=4 fabric.OrdererType=BFT fabric.version=3.1",
+     "ledger ledger-extras", "ledger ledger-extras"),
+    ("scenarios/fabric-quickstart.yaml fabric.stateDatabase=CouchDB", "ledger ledger-extras", "ledger ledger-extras"),
+    ("examples/chaincode/meters.yaml", "ledger ledger-extras", "ledger ledger-extras"),
+    ("scenarios/fabric-latency.yaml", "contracts ledger", "contracts ledger"),
+    ("scenarios/platform.yaml", "contracts ledger mqtt platform tools", "contracts ledger platform"),
+    ("scenarios/sleeping-devices.yaml", "mqtt", "mqtt python"),  # a run loads the bindings of plug-ins
+])
+def test_a_scenario_loads_only_its_components_and_its_digest_covers_them(arguments, loaded, counted):
+    done = subprocess.run([sys.executable, "-c", LOADED, *arguments.split()], cwd=LIBRARIES.parents[1],
+                          capture_output=True, text=True, check=True)
+
+    assert done.stdout.splitlines() == [loaded, counted]
+
+
+def test_a_first_ledger_compiles_none_of_what_it_does_not_use():
+    commands = subprocess.run(["ninja", "-C", LIBRARIES.parent, "-t", "commands", "runtime", "component-ledger"],
+                              capture_output=True, text=True, check=True).stdout
+    sources = "".join(Path(unit).read_text() for unit in re.findall(r" -c (\S+/Unity/\S+)", commands))
+
+    assert "/fabric-peer.cc" in sources
+    assert re.findall(r"model/(?:mqtt|keys|storage|fabric/bft|fabric/shim|transport/wifi)/.*", sources) == []

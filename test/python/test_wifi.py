@@ -309,7 +309,7 @@ il.run(il.Scenario.parse(TRAFFIC))
 assert not built and "wifi" not in open("/proc/self/maps").read().replace(sys.argv[3], "")
 il.Scenario.parse(TRAFFIC + "wifi: { hall: { nodes: publisher1 } }")
 assert built == ["wifi"] and "-wifi.so" in open("/proc/self/maps").read() and not is_loaded()
-""", LIBRARIES / "libns3-iot-ledger-wifi.so", tmp_path, LIBRARIES.parent)
+""", LIBRARIES / "libiot-ledger-wifi.so", tmp_path, LIBRARIES.parent)
     assert (done.returncode, done.stderr) == (0, "")
 
 
@@ -325,4 +325,4 @@ def test_the_runtime_does_not_depend_on_the_library():
     inputs = subprocess.run(["ninja", "-C", LIBRARIES.parent, "-t", "commands", "runtime"],
                             capture_output=True, text=True, check=True).stdout
 
-    assert "libns3-iot-ledger.so" in inputs and "iot-ledger-wifi" not in inputs and "libns3-wifi" not in inputs
+    assert "libiot-ledger-base.so" in inputs and "iot-ledger-wifi" not in inputs and "libns3-wifi" not in inputs

@@ -47,7 +47,7 @@ outputs:
         - >-
           cmake $CMAKE_ARGS -G Ninja -S . -B built -DCMAKE_PREFIX_PATH=$PREFIX -DPython_EXECUTABLE=$PYTHON
           -DIOT_LEDGER_OPTIMIZATION=-O3
-        - cmake --build built --parallel $CPU_COUNT --target runtime iot-ledger-fabric iot-ledger-wifi
+        - cmake --build built --parallel $CPU_COUNT --target installed
         - cmake --install built
     requirements:
       build:

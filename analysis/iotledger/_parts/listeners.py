@@ -25,6 +25,7 @@ class Trace(SimpleNamespace):
 
 def trace_sources() -> dict[str, list[str]]:
     """Returns the trace sources that `Simulation.on` accepts, each with the names of its fields."""
+    _core.load_component("python")
     return {name: fields.split() for name, fields in _core.trace_sources()}
 
 

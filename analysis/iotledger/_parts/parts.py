@@ -193,6 +193,7 @@ class Cast:
             "device": self._device, "chaincode": self._chaincode, "strategy": self._strategy, "handler": self._handler,
             "source of arrivals": self._arrivals, "rate controller": self._controller, "fault schedule": self._schedule}
         make = makers[kind]
+        _core.load_component("python")
         self.stage.run.register(kind, name, lambda parameters, *others: make(recipe, parameters or {}, *others))
 
     def _lazily(self, recipe: Recipe, parameters: Parameters, node: Participant) -> Callable[[], Callable[..., Any]]:

@@ -77,6 +77,7 @@ class Session:
         The arguments are the fields of a TracedOperation, with times in nanoseconds and nodes by their names.
         If more than `limit` steps happen while it lasts, the run stops there, and the result is None.
         """
+        _core.load_component("python")
         with self._working():
             self._load(b"")
             return self.run.follow(begin, end, source, target, begin_name, end_name, limit)

@@ -137,6 +137,7 @@ def serve(point: _core.Scenario, wishes: Wishes, out: Path, replace: bool, trace
         plan = _begin(point, out, replace, traces)
         task = plan.tasks[0]
         began = manifest.clocks()
+        _core.load_component("python")
         session = Session(point, task.run, Path(task.folder), traces.arguments(), Objects({}))
         stack.callback(session.close)
         try:

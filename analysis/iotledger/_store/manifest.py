@@ -38,6 +38,20 @@ SUCCESSOR = "successor"  # in the entry of a file that is being replaced: the en
 LEDGER_LIBRARY = "libns3-iot-ledger-fabric.so"
 WIFI_LIBRARY = "libns3-iot-ledger-wifi.so"
 BUILD_ID = re.compile(rb"\x04\0{3}\x14\0{3}\x03\0{3}GNU\0(.{20})", re.DOTALL)  # ELF's note NT_GNU_BUILD_ID, as SHA-1
+_PLUG_IN = r'"[^"\n$]*:[A-Za-z_][\w.-]*"'  # MODULE:NAME
+# The components that are loaded on first use: what a resolved scenario has if it may need one, and which further
+# library has it in an installed program.
+_COMPONENTS = {
+    "mqtt": (r"^mqtt:", None),
+    "tools": (r"^serve:", None),
+    "python": (rf"^(devices|serve):|(?<!function): {_PLUG_IN}", None),
+    "ledger": (r"^fabric:", LEDGER_LIBRARY),
+    "ledger-extras": (rf": (BFT|CouchDB)\b|\bworkspace: |\bchaincode: (?!{_PLUG_IN})\S*[/:]", LEDGER_LIBRARY),
+    "contracts": (r"\bchaincode: iot-service-platform\b", LEDGER_LIBRARY),
+    "platform": (r"^(platform|storage):|(?s:\A(?=.*^fabric:).*(^(devices|keyVerification|serve):|\banchorEvery:))",
+                 LEDGER_LIBRARY),
+    "wifi": (r"^wifi:", WIFI_LIBRARY),
+}
 
 
 class ResultError(ValueError):
@@ -51,11 +65,12 @@ def file_digest(path: str | Path) -> str:
 
 
 @lru_cache(maxsize=None)
-def program_digest(has_ledger: bool, has_cells: bool = False) -> str:
+def program_digest(has_ledger: bool, has_cells: bool = False, others: frozenset[str] = frozenset()) -> str:
     """SHA-256 over the compiled parts of the program that decide the outcome of a run.
 
     @param has_ledger whether the run has one: otherwise the library of ledgers does not count
     @param has_cells likewise, for Wi-Fi
+    @param others further components that count
     """
     try:
         from .. import _core
@@ -65,7 +80,8 @@ def program_digest(has_ledger: bool, has_cells: bool = False) -> str:
     if not binary:
         return str(getattr(_core, "__version__", "none"))
     digest = hashlib.sha256()
-    for path in (Path(binary).resolve(), *_libraries({LEDGER_LIBRARY: has_ledger, WIFI_LIBRARY: has_cells})):
+    components = others | {name for name, counts in (("ledger", has_ledger), ("wifi", has_cells)) if counts}
+    for path in (Path(binary).resolve(), *_libraries(components)):
         digest.update(build_id(path).encode())
     return digest.hexdigest()
 
@@ -77,21 +93,34 @@ def build_id(library: Path) -> str:
     return note[1].hex() if note else file_digest(library)
 
 
-def _libraries(further: dict[str, bool]) -> list[Path]:
-    """Our own shared libraries. @param further whether each of those that are loaded on first use counts"""
+def _libraries(components: frozenset[str]) -> list[Path]:
+    """Our main library, and those that have the components. One that is missing is built."""
     try:
         maps = Path("/proc/self/maps").read_text(encoding="utf-8")
     except OSError:
         return []
-    files = {Path(line.split(maxsplit=5)[-1]) for line in maps.splitlines() if "iot-ledger" in line}
-    own = {file for file in files if "iot-ledger" in file.name and file.name not in further}
-    beside = {file.with_name(name) for file in own for name, counts in further.items() if counts}
-    return sorted(file for file in own | beside if file.is_file())
+    found = re.search(r"/.*/(libiot-ledger-base|libns3-iot-ledger)\.so$", maps, re.MULTILINE)
+    if not found:
+        return []
+    files = {main := Path(found[0])}
+    for component in components:
+        name = f"libiot-ledger-{component}.so" if found[1] == "libiot-ledger-base" else _COMPONENTS[component][1]
+        if name:
+            files.add(file := main.with_name(name))
+            if not file.is_file():
+                from .. import _core
+                _core.load_component(component)
+    return sorted(file for file in files if file.is_file())
+
+
+def components_of(scenario_yaml: str) -> frozenset[str]:
+    """The components of the simulator that a resolved scenario may need."""
+    return frozenset(name for name, (sign, _) in _COMPONENTS.items() if re.search(sign, scenario_yaml, re.MULTILINE))
 
 
 def _program_of(scenario_yaml: str) -> str:
-    return program_digest(*(bool(re.search(f"^{section}:", scenario_yaml, re.MULTILINE))
-                            for section in ("fabric", "wifi")))
+    components = components_of(scenario_yaml)
+    return program_digest("ledger" in components, "wifi" in components, components)
 
 
 def versions(scenario_yaml: str) -> dict[str, str]:

@@ -9,6 +9,9 @@
 
 #include "calibration-samples.h"
 
+#include "ns3/crypto-calibration.h"
+#include "ns3/library-component.h"
+
 #include <sstream>
 #include <string>
 #include <string_view>
@@ -56,6 +59,9 @@ class CalibrationFile
     std::ostringstream m_text;
     double m_tolerance;
 };
+
+/// Calls Calibrate.
+inline constexpr ComponentFunction<decltype(Calibrate)> CALIBRATE{"tools", "CALIBRATE"};
 
 } // namespace iotledger
 } // namespace ns3

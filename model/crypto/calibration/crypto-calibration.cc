@@ -243,5 +243,7 @@ Calibrate(const std::string& path,
     }
 }
 
+const ComponentDefinition CALIBRATION(CALIBRATE, Calibrate);
+
 } // namespace iotledger
 } // namespace ns3

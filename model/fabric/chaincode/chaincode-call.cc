@@ -826,7 +826,8 @@ ChaincodeCall::QueryRich(const StateQuery& query)
 CouchState*
 ChaincodeCall::FindCouchDb() const
 {
-    return dynamic_cast<CouchState*>(m_transaction.ledger.GetState().GetObserver());
+    auto* observer = m_transaction.ledger.GetState().GetObserver();
+    return observer ? AS_COUCH_STATE(observer) : nullptr;
 }
 
 void
@@ -834,7 +835,8 @@ ChaincodeCall::CheckStorable(const char* request,
                              const std::string& key,
                              std::string_view value) const
 {
-    if (const auto error = FindCouchDb() ? CouchState::Check(key, value) : ""; !error.empty())
+    const auto* couchDb = FindCouchDb();
+    if (const auto error = couchDb ? couchDb->Check(key, value) : ""; !error.empty())
     {
         FailRequest(request, error);
     }

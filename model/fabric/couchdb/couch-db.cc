@@ -170,10 +170,10 @@ CouchDb::Open(const std::string& channel, const StateDatabase& state)
     auto& database = m_channels[channel];
     if (!database.state)
     {
-        database.state = std::make_shared<CouchState>(
-            CouchState::Settings{channel, m_queryLimit, m_batchSize, m_indexes},
-            state,
-            m_cache);
+        database.state =
+            MAKE_COUCH_STATE(CouchState::Settings{channel, m_queryLimit, m_batchSize, m_indexes},
+                             state,
+                             m_cache);
     }
     return database.state;
 }

@@ -113,5 +113,7 @@ CouchIndex::Parse(const std::string& json)
     return index;
 }
 
+const ComponentDefinition COUCH_INDEX_PARSER(PARSE_COUCH_INDEX, CouchIndex::Parse);
+
 } // namespace iotledger
 } // namespace ns3

@@ -7,6 +7,8 @@
 #ifndef COUCH_INDEX_H
 #define COUCH_INDEX_H
 
+#include "ns3/library-component.h"
+
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -39,6 +41,11 @@ struct CouchIndex
     std::string design; //!< ddoc, without `_design/`; may be empty
     std::string name;   //!< if the definition has none, the fields
 };
+
+/// Calls CouchIndex::Parse.
+inline constexpr ComponentFunction<CouchIndex(const std::string&)> PARSE_COUCH_INDEX{
+    "ledger-extras",
+    "PARSE_COUCH_INDEX"};
 
 } // namespace iotledger
 } // namespace ns3

@@ -68,7 +68,7 @@ CouchState::CouchState(Settings settings,
 CouchState::~CouchState() = default;
 
 std::string
-CouchState::Check(const std::string& key, std::string_view value)
+CouchState::Check(const std::string& key, std::string_view value) const
 {
     if (key.empty())
     {
@@ -458,6 +458,14 @@ CouchState::AddInBatches(const CouchRequest& whole, uint64_t most)
         left -= part.documents;
     } while (left > 0);
 }
+
+const ComponentDefinition COUCH_STATE_MAKER(MAKE_COUCH_STATE, [](auto&... arguments) {
+    return std::make_shared<CouchState>(arguments...);
+});
+
+const ComponentDefinition COUCH_STATE_CAST(AS_COUCH_STATE, [](StateDatabase::Observer* observer) {
+    return dynamic_cast<CouchState*>(observer);
+});
 
 } // namespace iotledger
 } // namespace ns3

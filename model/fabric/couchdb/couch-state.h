@@ -9,6 +9,7 @@
 
 #include "ns3/couch-index.h"
 #include "ns3/couch-request.h"
+#include "ns3/library-component.h"
 #include "ns3/state-database.h"
 
 #include <cstdint>
@@ -88,39 +89,39 @@ class CouchState : public StateDatabase::Observer
     ~CouchState() override;
 
     /// @return why CouchDB cannot store this key, or this value; empty if it can
-    static std::string Check(const std::string& key, std::string_view value = {});
+    virtual std::string Check(const std::string& key, std::string_view value) const;
 
     /// From now on, reads of the state are those of a chaincode.
-    void BeginSimulation();
+    virtual void BeginSimulation();
 
     /// Fetches the first batch of a range, even if the chaincode reads none of it.
     /// @param pageSize 0 or less: none
     /// @return what to call before each result is taken; it fetches the next batch if need be
-    std::function<void()> OpenRange(StateDatabase::Range range, int32_t pageSize);
+    virtual std::function<void()> OpenRange(StateDatabase::Range range, int32_t pageSize);
 
     /// @param pageSize 0 or less: none
     /// @throws std::invalid_argument with the error of the peer or of CouchDB
-    std::shared_ptr<Cursor> Query(const std::string& name,
-                                  const std::string& text,
-                                  int32_t pageSize,
-                                  const std::string& bookmark);
+    virtual std::shared_ptr<Cursor> Query(const std::string& name,
+                                          const std::string& text,
+                                          int32_t pageSize,
+                                          const std::string& bookmark);
 
     /// @param results its encoded TxReadWriteSet @return what the chaincode has asked for
-    std::vector<CouchRequest> EndSimulation(std::string_view results);
+    virtual std::vector<CouchRequest> EndSimulation(std::string_view results);
 
     /// @return the requests for the versions that a block's transactions read, for their ranges,
     /// and for the policies of the keys that they write
     /// @param codes the verdicts so far
-    std::vector<CouchRequest> Preload(const fabric::Block& block,
-                                      const std::vector<uint8_t>& codes);
+    virtual std::vector<CouchRequest> Preload(const fabric::Block& block,
+                                              const std::vector<uint8_t>& codes);
 
     /// @return the requests that store what was written since the last call, and the savepoint
-    std::vector<CouchRequest> TakeWrites();
+    virtual std::vector<CouchRequest> TakeWrites();
 
-    const std::vector<CouchIndex>& GetIndexes(const std::string& name) const;
+    virtual const std::vector<CouchIndex>& GetIndexes(const std::string& name) const;
 
     /// @return how many documents were written since the last call for this index
-    uint64_t TakeLag(const std::string& name, std::size_t index);
+    virtual uint64_t TakeLag(const std::string& name, std::size_t index);
 
     const VersionedValue* HandleRead(const std::string& name,
                                      const std::string& key,
@@ -168,6 +169,17 @@ class CouchState : public StateDatabase::Observer
     std::unordered_set<std::string> m_preloaded; //!< for the block that is being committed
     std::map<std::string, Writes> m_writes;      //!< by namespace
 };
+
+/// Has the arguments of CouchState's constructor.
+inline constexpr ComponentFunction<std::shared_ptr<CouchState>(const CouchState::Settings&,
+                                                               const StateDatabase&,
+                                                               const std::shared_ptr<CouchCache>&)>
+    MAKE_COUCH_STATE{"ledger-extras", "MAKE_COUCH_STATE"};
+
+/// Returns null if the observer is of another class.
+inline constexpr ComponentFunction<CouchState*(StateDatabase::Observer*)> AS_COUCH_STATE{
+    "ledger-extras",
+    "AS_COUCH_STATE"};
 
 } // namespace iotledger
 } // namespace ns3

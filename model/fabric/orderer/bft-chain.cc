@@ -550,5 +550,9 @@ BftChain::GetLastDecision() const
     return ToDecision(m_last, m_ledger.GetValidator().GetSequence() - (hasRaised ? 1 : 0));
 }
 
+const ComponentDefinition BFT_CHAIN_MAKER(MAKE_BFT_CHAIN, [](auto&... arguments) {
+    return std::make_unique<BftChain>(arguments...);
+});
+
 } // namespace iotledger
 } // namespace ns3

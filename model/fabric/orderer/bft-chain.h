@@ -12,6 +12,7 @@
 #include "ns3/bft-synchronizer.h"
 #include "ns3/bft-thread.h"
 #include "ns3/consensus-chain.h"
+#include "ns3/library-component.h"
 #include "ns3/orderer-observer.h"
 #include "ns3/strand.h"
 
@@ -117,6 +118,15 @@ class BftChain : public ConsensusChain, private BftApplication
     Time m_alarmTime{Time::Max()};
     Lifeline m_life;
 };
+
+/// Has the arguments of BftChain's constructor.
+inline constexpr ComponentFunction<std::unique_ptr<ConsensusChain>(
+    const OrdererContext&,
+    OrdererCluster&,
+    const OrdererObserver&,
+    OrdererLedger&,
+    std::shared_ptr<const BftRecord>&)>
+    MAKE_BFT_CHAIN{"ledger-extras", "MAKE_BFT_CHAIN"};
 
 } // namespace iotledger
 } // namespace ns3

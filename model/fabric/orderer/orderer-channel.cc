@@ -140,11 +140,7 @@ OrdererChannel::MakeChain()
 {
     if (m_ledger.GetConfig().IsBft())
     {
-        return std::make_unique<BftChain>(m_context,
-                                          m_cluster,
-                                          m_observer,
-                                          m_ledger,
-                                          m_files.bftLog);
+        return MAKE_BFT_CHAIN(m_context, m_cluster, m_observer, m_ledger, m_files.bftLog);
     }
     const auto& type = m_ledger.GetConfig().ordererType;
     if (type == "etcdraft")

@@ -38,6 +38,7 @@ class Witness:
         self._filters: set[str] = set()
         self._received: defaultdict[str, Counter[int]] = defaultdict(Counter)  # by node and content
         self._sent: defaultdict[str, Counter[int]] = defaultdict(Counter)  # by client id and content
+        _core.load_component("python")
         for source, listener in {
                 "MqttClient.Connected": lambda node, said: self._nodes.update({said[0]: node}),
                 "MqttClient.Received": lambda node, said: self._received[node].update([hash((said[0], said[1]))]),

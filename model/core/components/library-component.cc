@@ -1,0 +1,89 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "library-component.h"
+
+#include <dlfcn.h>
+#include <map>
+#include <set>
+#include <stdexcept>
+
+namespace ns3
+{
+namespace iotledger
+{
+namespace
+{
+
+struct ComponentRegistry
+{
+    std::set<std::string> loaded;
+    std::map<std::string, std::any> functions;
+    std::function<void(const std::string&)> build;
+};
+
+ComponentRegistry&
+GetComponentRegistry()
+{
+    static ComponentRegistry registry;
+    return registry;
+}
+
+/// @return whether the component is loaded now. Its library is beside this one.
+bool
+OpenComponent(const std::string& component)
+{
+    std::string file = "libiot-ledger-" + component + ".so";
+    if (!dlopen("libiot-ledger-base.so", RTLD_NOW | RTLD_NOLOAD))
+    {
+        if (component == "mqtt" || component == "tools" || component == "python")
+        {
+            return true; // the main library and the whole Python module have these
+        }
+        file = component == "wifi" ? "libns3-iot-ledger-wifi.so" : "libns3-iot-ledger-fabric.so";
+    }
+    return dlopen(file.c_str(), RTLD_NOW) != nullptr;
+}
+
+} // namespace
+
+void
+LoadComponent(const std::string& component)
+{
+    auto& registry = GetComponentRegistry();
+    if (registry.loaded.count(component) > 0)
+    {
+        return;
+    }
+    if (!OpenComponent(component) && registry.build)
+    {
+        registry.build(component);
+    }
+    if (!OpenComponent(component))
+    {
+        const std::string problem =
+            component == "wifi" ? "Wi-Fi cells need ns-3's module wifi (in an ns-3 tree, configure "
+                                  "with --enable-modules=iot-ledger,wifi): "
+                                : "the " + component + " library cannot be loaded: ";
+        throw std::runtime_error(problem + dlerror());
+    }
+    registry.loaded.insert(component);
+}
+
+void
+SetComponentBuilder(std::function<void(const std::string& component)> build)
+{
+    GetComponentRegistry().build = std::move(build);
+}
+
+std::any&
+GetComponentFunction(const std::string& name)
+{
+    return GetComponentRegistry().functions[name];
+}
+
+} // namespace iotledger
+} // namespace ns3
