@@ -373,7 +373,7 @@ def test_workers_end_with_their_parent(quick, scenario, tmp_path, monkeypatch, s
                tmp_path / "out", "--set", "test.sleep=600", "--set", "sweep={repetitions: 2}"]
     environment = {**os.environ, "PYTHONPATH": os.pathsep.join([HERE, ANALYSIS])}
     process = subprocess.Popen(command, env=environment, stderr=subprocess.DEVNULL)
-    while len(workers := descendants(process.pid)) < (3 if patience else 1):
+    while len(workers := descendants(process.pid)) < (3 if patience else 2):
         assert process.poll() is None
         time.sleep(0.001)
     time.sleep(patience)  # without any, they are not yet ready to run

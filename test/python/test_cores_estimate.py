@@ -87,10 +87,10 @@ def test_the_command_warns_before_it_starts_and_still_runs(tmp_path, capsys, mon
         "one core; omit --cores")
 
 
-def test_a_sweep_warns_unless_its_runs_are_finished(tmp_path):
+def test_a_sweep_warns_unless_it_has_finished_runs(tmp_path):
     with pytest.warns(UserWarning, match="without --cores") as caught:
         il.sweep(bench(SMALL), cores=2, out=tmp_path)
     assert caught[0].filename == __file__
     with warnings.catch_warnings():
         warnings.filterwarnings("error", ".*--cores")
-        il.sweep(bench(SMALL), cores=2, out=tmp_path)
+        il.sweep(bench({**SMALL, "sweep.repetitions": 2}), cores=2, out=tmp_path, replace=True)

@@ -90,8 +90,9 @@ print(*sorted(manifest.components_of(scenario.core.to_yaml())))
     ("scenarios/fabric-quickstart.yaml fabric.stateDatabase=CouchDB", "ledger ledger-extras", "ledger ledger-extras"),
     ("examples/chaincode/meters.yaml", "ledger ledger-extras", "ledger ledger-extras"),
     ("scenarios/fabric-latency.yaml", "contracts ledger", "contracts ledger"),
-    ("scenarios/platform.yaml", "contracts ledger mqtt platform tools", "contracts ledger platform"),
-    ("scenarios/sleeping-devices.yaml", "mqtt", "mqtt python"),  # a run loads the bindings of plug-ins
+    ("scenarios/platform.yaml", "contracts ledger mqtt platform tools", "contracts ledger mqtt platform tools"),
+    ("scenarios/sleeping-devices.yaml", "mqtt", "mqtt python tools"),  # a run loads the bindings of plug-ins
+    ("scenarios/broker-crash.yaml traffic.publishers.topic=urn:dev", "mqtt", "mqtt"),  # it names no plug-in
 ])
 def test_a_scenario_loads_only_its_components_and_its_digest_covers_them(arguments, loaded, counted):
     done = subprocess.run([sys.executable, "-c", LOADED, *arguments.split()], cwd=LIBRARIES.parents[1],

@@ -5,6 +5,7 @@
 
 import math
 
+import matplotlib
 import numpy as np
 import pandas as pd
 import pytest
@@ -59,10 +60,16 @@ def test_a_distribution_has_ticks_at_round_times(tmp_path, latencies, ticks):
     assert list(picture.rows[0][0].x.ticks.values()) == ticks
 
 
-def test_long_texts_widen_the_picture(tmp_path):
+def test_long_texts_stay_within_the_picture(tmp_path):
     name = "a round with a very long label " * 3
     summary = summary_of(["1000000", "2000000"], {f"{name}.latency": (1, 2), f"{name}.network": (1, 2)})
     plots.draw(summary, ["key"], {name: None}, "", tmp_path)
     for file in ("latency.png", "parts.png"):
         white = pixels(tmp_path / file, "white")
         assert white[[0, -1]].all() and white[:, [0, -1]].all()
+
+
+def test_other_scripts_are_written_in_the_font_that_matplotlib_is_told_to_use():
+    with matplotlib.rc_context({"font.family": "DejaVu Serif"}):
+        assert [png._font_for(text, png.TEXT).getname()[0] for text in ("Größe [µs] ≤ 5", "送信")] == [
+            "DejaVu Sans", "DejaVu Serif"]

@@ -28,13 +28,14 @@ DOT = 5  # radius
 KEY_WIDTH, KEY_GAP = 30, 26  # of a legend's symbol, and between two of its entries
 SAMPLES = 3  # per pixel, in each direction, of lines and bands; Pillow has no antialiasing
 MOST_LETTERS = 80  # of a text
+LAST_LETTER = "\u04ff"  # of Unicode's blocks of Latin, Greek and Cyrillic
 MOST_WIDTH = 1500  # to which a panel grows for its labels
 OPACITY = 46  # of an area, where 255 is opaque
 GRID, FRAME, PALE = "#e3e3e3", "#888888", "#444444"
 
 
 class Font(NamedTuple):
-    """A font that comes with matplotlib."""
+    """A font that comes with matplotlib, unless its file has an absolute path."""
 
     size: int
     file: str = "DejaVuSans.ttf"
@@ -275,11 +276,11 @@ def _write(image: Image.Image, at: tuple[int, int], text: str, anchor: str, colo
            font: Font = TEXT) -> None:
     """@param anchor which point of the text is there, in Pillow's two letters"""
     if text:
-        ImageDraw.Draw(image).text(at, _one_line(text), colour, _load(font), anchor)
+        ImageDraw.Draw(image).text(at, _one_line(text), colour, _font_for(text, font), anchor)
 
 
 def _width(text: str, font: Font = TEXT) -> int:
-    return math.ceil(_load(font).getlength(_one_line(text)))
+    return math.ceil(_font_for(text, font).getlength(_one_line(text)))
 
 
 def _widest(texts: Iterable[str], font: Font = TEXT) -> int:
@@ -288,6 +289,16 @@ def _widest(texts: Iterable[str], font: Font = TEXT) -> int:
 
 def _one_line(text: str) -> str:
     return shortened(" ".join(text.split()), MOST_LETTERS)
+
+
+def _font_for(text: str, font: Font) -> ImageFont.FreeTypeFont:
+    """For scripts that DejaVu may lack, this is the font that the user's matplotlibrc names."""
+    if any(letter > LAST_LETTER and letter.isalpha() for letter in text):
+        from matplotlib import font_manager
+
+        weight = "bold" if font == TITLE else "normal"
+        font = font._replace(file=font_manager.findfont(font_manager.FontProperties(weight=weight)))
+    return _load(font)
 
 
 @cache

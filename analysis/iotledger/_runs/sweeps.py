@@ -229,7 +229,7 @@ def execute(plan: Plan, jobs: int | None = None, executor: Any = None, progress:
             executor, jobs = None, 1
     with executors.opened(executor, jobs) as (executor, jobs), locked(plan.out):
         waiting = begin(plan, replace)
-        if advice and waiting:
+        if advice and len(waiting) == len(plan.tasks):  # without --cores, finished runs would be repeated
             warnings.warn(advice, stacklevel=3)
         make_runs(plan, waiting, jobs, executor, progress)
         try:

@@ -135,7 +135,11 @@ def _prepare(request: bytes) -> None:
         text = Path(task["scenario"]).read_text(encoding="utf-8")
         manifest.versions(text)
         profile_facts.of_run(yaml_value(text), Path(task["scenario"]).parent)
-        load(task["scenario"], {})  # with it, the libraries of its sections
+        from .. import _core
+
+        for component in manifest.components_of(text):  # a later build must not mix with these libraries
+            _core.load_component(component)
+        load(task["scenario"], {})
 
 
 def main() -> int:

@@ -23,6 +23,7 @@ from functools import lru_cache
 from pathlib import Path, PurePath
 from typing import Any, Iterable, Mapping, Sequence
 
+from .._base.described import CODE_KEYS
 from .._base.places import PROFILES, VERSION
 from .._base.points import yaml_value
 from .._base.traces import Traces
@@ -39,12 +40,13 @@ LEDGER_LIBRARY = "libns3-iot-ledger-fabric.so"
 WIFI_LIBRARY = "libns3-iot-ledger-wifi.so"
 BUILD_ID = re.compile(rb"\x04\0{3}\x14\0{3}\x03\0{3}GNU\0(.{20})", re.DOTALL)  # ELF's note NT_GNU_BUILD_ID, as SHA-1
 _PLUG_IN = r'"[^"\n$]*:[A-Za-z_][\w.-]*"'  # MODULE:NAME
+_CODE_KEY = "|".join({key.rpartition(".")[2] for key in CODE_KEYS} | {"type"})  # the last is a rate controller's
 # The components that are loaded on first use: what a resolved scenario has if it may need one, and which further
 # library has it in an installed program.
 _COMPONENTS = {
     "mqtt": (r"^mqtt:", None),
     "tools": (r"^serve:", None),
-    "python": (rf"^(devices|serve):|(?<!function): {_PLUG_IN}", None),
+    "python": (rf"^(devices|serve):|\b({_CODE_KEY}): {_PLUG_IN}", None),
     "ledger": (r"^fabric:", LEDGER_LIBRARY),
     "ledger-extras": (rf": (BFT|CouchDB)\b|\bworkspace: |\bchaincode: (?!{_PLUG_IN})\S*[/:]", LEDGER_LIBRARY),
     "contracts": (r"\bchaincode: iot-service-platform\b", LEDGER_LIBRARY),
@@ -52,6 +54,8 @@ _COMPONENTS = {
                  LEDGER_LIBRARY),
     "wifi": (r"^wifi:", WIFI_LIBRARY),
 }
+_CALLED = {"tools": ("mqtt",), "python": ("tools", "mqtt"), "ledger-extras": ("ledger",), "contracts": ("ledger",),
+           "platform": ("contracts", "ledger", "tools", "mqtt")}  # directly or not; see cmake/components.cmake
 
 
 class ResultError(ValueError):
@@ -115,7 +119,8 @@ def _libraries(components: frozenset[str]) -> list[Path]:
 
 def components_of(scenario_yaml: str) -> frozenset[str]:
     """The components of the simulator that a resolved scenario may need."""
-    return frozenset(name for name, (sign, _) in _COMPONENTS.items() if re.search(sign, scenario_yaml, re.MULTILINE))
+    named = [name for name, (sign, _) in _COMPONENTS.items() if re.search(sign, scenario_yaml, re.MULTILINE)]
+    return frozenset(named).union(*(_CALLED.get(name, ()) for name in named))
 
 
 def _program_of(scenario_yaml: str) -> str:
