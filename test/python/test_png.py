@@ -73,3 +73,8 @@ def test_other_scripts_are_written_in_the_font_that_matplotlib_is_told_to_use():
     with matplotlib.rc_context({"font.family": "DejaVu Serif"}):
         assert [png._font_for(text, png.TEXT).getname()[0] for text in ("Größe [µs] ≤ 5", "送信")] == [
             "DejaVu Sans", "DejaVu Serif"]
+
+
+def test_long_titles_that_differ_at_their_ends_stay_different():
+    first, second = (png._one_line(f"{'a long label ' * 10}policy {name}") for name in ("AND", "OR"))
+    assert (len(first), first[-10:], second[-9:]) == (png.MOST_LETTERS, "policy AND", "policy OR")

@@ -19,7 +19,6 @@ from typing import Iterable, Mapping, NamedTuple, Sequence
 
 from PIL import Image, ImageDraw, ImageFont
 
-from .._base.text import shortened
 
 DPI = 150
 # Lengths are in pixels.
@@ -288,7 +287,9 @@ def _widest(texts: Iterable[str], font: Font = TEXT) -> int:
 
 
 def _one_line(text: str) -> str:
-    return shortened(" ".join(text.split()), MOST_LETTERS)
+    """A long text loses its middle, as the titles of panels differ at either end."""
+    line, half = " ".join(text.split()), MOST_LETTERS // 2
+    return line if len(line) <= MOST_LETTERS else f"{line[:half - 1]}…{line[-half:]}"
 
 
 def _font_for(text: str, font: Font) -> ImageFont.FreeTypeFont:
