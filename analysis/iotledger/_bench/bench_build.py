@@ -9,8 +9,8 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
-from .._base.places import DATA, DRIVER
-from .bench_commands import HEAD, compare, to_cells
+from .._base.places import DRIVER
+from .bench_commands import HEAD, ROOT, compare, to_cells
 from .bench_goals import Goal, in_turn, publish
 from .stopwatch import time_command
 
@@ -26,7 +26,7 @@ METHOD = f"""Method
 def run(out: Path, baseline: Path | None = None) -> None:
     """Measures, prints the table and writes build.json and build.md. @param baseline another release's Git folder"""
     out.mkdir(parents=True, exist_ok=True)
-    raw = in_turn([DATA, baseline] if baseline else [DATA], measure)
+    raw = in_turn([ROOT, baseline] if baseline else [ROOT], measure)
     figures = {cost: compare([raw[0][cost]], [said[cost] for said in raw[1:]]) for cost in COSTS}
     cells = [to_cells(f"the build for the first {SCENARIO}: {text}", figures[cost], "s")
              for cost, text in COSTS.items()]

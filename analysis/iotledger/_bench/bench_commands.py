@@ -13,13 +13,14 @@ from functools import partial
 from pathlib import Path
 from typing import Any, Callable, Mapping, NamedTuple, Sequence
 
-from .._base.places import DATA, DRIVER
+from .._base.places import DRIVER
 from .bench_goals import Goal, in_turn, publish
 from .stopwatch import disk_space, time_command
 
 Costs = dict[str, float]
+ROOT = DRIVER.parent
 MB = 1e6
-SIMPY_MODEL = (DATA / "bench" / "plant_in_simpy.py", "10000", "100")
+SIMPY_MODEL = (ROOT / "bench" / "plant_in_simpy.py", "10000", "100")
 OWN, BASELINE, SIMPY, TWO_CORES = "iot-ledger", "baseline", "SimPy", "--cores 2"
 
 
@@ -82,7 +83,7 @@ def _measure(scenario: str, who: str, baseline: Path | None) -> dict[str, Any]:
     driver = baseline / DRIVER.name if baseline and who == BASELINE else DRIVER
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as folder:
         out = Path(folder, "results")
-        costs = time_command([driver, "run", DATA / scenario, "--out", out, *(who.split() if who == TWO_CORES else ())])
+        costs = time_command([driver, "run", ROOT / scenario, "--out", out, *(who.split() if who == TWO_CORES else ())])
         simulating = json.loads((out / "manifest.json").read_text(encoding="utf-8"))["cpuSeconds"]
         return {**case, **costs, "outside_s": costs["cpu_s"] - simulating, "disk_mb": disk_space(out) / MB}
 
