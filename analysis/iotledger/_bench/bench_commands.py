@@ -28,7 +28,7 @@ class Row(NamedTuple):
     """One cost of a scenario, and what it is compared with."""
 
     text: str
-    scenario: str  # a file below the project's folder
+    scenario: str  # a file below the project's folder, or the name of one that each release ships
     cost: str
     unit: str
     here: str  # who runs it
@@ -41,7 +41,7 @@ ROWS = (
     Row("a day of 1,000 sensors: CPU", "bench/day.yaml", "cpu_s", "s", OWN, BASELINE, 0.33),
     Row("a day of 1,000 sensors: disk space", "bench/day.yaml", "disk_mb", "MB", OWN, BASELINE, 0.5),
     Row("an idle ledger for two hours: CPU", "bench/idle-ledger.yaml", "cpu_s", "s", OWN, BASELINE, 0.4),
-    Row("quickstart: CPU outside the simulation", "scenarios/quickstart.yaml", "outside_s", "s", OWN, BASELINE, 0.5),
+    Row("quickstart: CPU outside the simulation", "quickstart", "outside_s", "s", OWN, BASELINE, 0.5),
     Row("20,000 sensors: wall time with --cores 2, compared with a run without it", "bench/cores.yaml", "wall_s", "s",
         TWO_CORES, OWN, 1 / 1.5),
 )
@@ -65,9 +65,10 @@ def run(out: Path, repetitions: int, baseline: Path | None = None) -> None:
 
 
 def warm_up(baseline: Path | None) -> None:
-    """Has each release build its ledger and fill its caches. @throws BenchError"""
+    """Has each release build what it needs, and fill its caches. @throws BenchError"""
     for who in (OWN, BASELINE) if baseline else (OWN,):
-        _measure("scenarios/fabric-quickstart.yaml", who, baseline)
+        for scenario in ("quickstart", "fabric-quickstart"):
+            _measure(scenario, who, baseline)
 
 
 def turns(baseline: Path | None) -> list[Callable[[], dict[str, Any]]]:
@@ -81,9 +82,10 @@ def _measure(scenario: str, who: str, baseline: Path | None) -> dict[str, Any]:
     if who == SIMPY:
         return {**case, **time_command([sys.executable, *SIMPY_MODEL])}
     driver = baseline / DRIVER.name if baseline and who == BASELINE else DRIVER
+    source = ROOT / scenario if scenario.endswith(".yaml") else scenario
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as folder:
         out = Path(folder, "results")
-        costs = time_command([driver, "run", ROOT / scenario, "--out", out, *(who.split() if who == TWO_CORES else ())])
+        costs = time_command([driver, "run", source, "--out", out, *(who.split() if who == TWO_CORES else ())])
         simulating = json.loads((out / "manifest.json").read_text(encoding="utf-8"))["cpuSeconds"]
         return {**case, **costs, "outside_s": costs["cpu_s"] - simulating, "disk_mb": disk_space(out) / MB}
 
