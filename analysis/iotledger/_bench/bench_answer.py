@@ -23,7 +23,7 @@ PARTS = {"simulation_s": "the simulation", "answer_s": "until the table is print
 def run(out: Path, repetitions: int) -> None:
     """Measures, prints the table and writes answer.json and answer.md."""
     out.mkdir(parents=True, exist_ok=True)
-    measure()  # the first time, Python compiles its files and Matplotlib looks for fonts
+    measure()  # the first time, Python compiles its files and the report's templates
     raw = [measure() for _ in range(repetitions)]
     cpu = {part: statistics.median(said[part] for said in raw) for part in PARTS}
     cells = [[text, f"{cpu[part]:.2f}", f"{cpu[part] / cpu['simulation_s']:.1f}"] for part, text in PARTS.items()]
