@@ -44,8 +44,8 @@ DescribeFabric()
             "a list of organizations such as [{ name: Org1, peers: 2 }] or [Farm, Mill], or their "
             "number, from 1 to 1000",
             "Organizations: a list of entries such as { name: Org1, peers: 2 }, a list of names, "
-            "or a number. 3 means [Org1, Org2, Org3], with one peer each. Default: Org1 and Org2, "
-            "with two peers each.").OrSingle(Form::COUNT).UpTo(MOST_ORGANIZATIONS),
+            "or a number (3 means Org1, Org2 and Org3, with one peer each). Default: Org1 and "
+            "Org2, with two peers each.").OrSingle(Form::COUNT).UpTo(MOST_ORGANIZATIONS),
         Own("fabric.organizations[].name", Form::TEXT, "",
             "Name of the organization, such as Org1.").Required().MayStandAlone(),
         Own("fabric.organizations[].peers", Form::COUNT, "1",
@@ -60,9 +60,9 @@ DescribeFabric()
             "a policy.").Optional(),
         Structure("fabric.organizations[].roles", Shape::TEXTS,
             "a list of roles such as [admin, writer, reader]",
-            "Roles of this organization's clients in the workload. The listed roles are assigned "
-            "to the clients round-robin. A role is admin, client, or an organizational unit such "
-            "as writer, which policies refer to as 'Org1MSP:writer'. Default: client.").Optional(),
+            "Roles that are assigned round-robin to this organization's clients in the workload. A "
+            "role is admin, client, or an organizational unit such as writer, which policies refer "
+            "to as 'Org1MSP:writer'. Default: client.").Optional(),
         Structure("fabric.organizations[].attributes", Shape::OWN, "a map, or a list of maps",
             "Attributes in the certificates of this organization's clients, which a chaincode can "
             "check, such as { role: auditor }. If you list several sets of attributes, the sets "
@@ -93,16 +93,17 @@ DescribeFabric()
             "Chaincode that is deployed on every channel. To run a real chaincode program instead "
             "of a built-in model, give its folder (with package.json or go.mod), its executable, "
             "or the loopback address at which it listens. A scenario with the platform section, or "
-            "with key verification by the ledger, always uses iot-service-platform.")
+            "with key verification by the ledger, must use iot-service-platform, which is then the "
+            "default.")
             .WithChoices(chaincodes)
             .OrOwn(OWN_CHAINCODES.kind, "chaincodeParameters"),
         OwnParameters("fabric.chaincodeParameters",
             "the chaincode plug-in, or environment variables of a real chaincode"),
         Own("fabric.chaincodeProcess", Form::CHOICE, "",
             "Which peers share one operating system process of a real chaincode program. Peers "
-            "that share a process also share its global variables. Default: per-peer. All peers "
-            "share a chaincode that is given as an "
-            "address.").WithChoices({"per-peer", "per-organization", "shared"}).Optional(),
+            "that share a process also share its global variables. Default: per-peer. If the "
+            "chaincode is given as an address, all peers share one "
+            "process.").WithChoices({"per-peer", "per-organization", "shared"}).Optional(),
         Own("fabric.chaincodeTimeout", Form::TIME, "",
             "Wall-clock timeout for a real chaincode to start, and to answer each call. If the "
             "timeout expires, the run fails. Default: 30s.").AtLeast(Seconds(1)).Optional(),
@@ -112,8 +113,8 @@ DescribeFabric()
             "timestamps, the placeholder ${time} and the clock of Caliper workload modules start "
             "from this date. Certificates are valid for ten years, starting one day before this "
             "date. If real programs connect to the simulation, choose a date within the last ten "
-            "years, so that they accept the certificates. Default: 2026-01-01, which is the only "
-            "date allowed with the platform section or with key verification by the "
+            "years, so that those programs accept the certificates. Default: 2026-01-01, which is "
+            "the only date allowed with the platform section or with key verification by the "
             "ledger.").Optional(),
         Own("fabric.chaincodeName", Form::TEXT, "none",
             "Name under which fabric.chaincode is installed and appears in transactions. none: the "
@@ -154,8 +155,8 @@ DescribeFabric()
             "Access control lists: the policy for each resource of a peer, such as { event/Block: "
             "/Channel/Application/Writers }. Omitted resources have Fabric's defaults."),
         Own("fabric.BatchTimeout", Form::TIME, "2s",
-            "Batch timeout: the maximum time from the first transaction of a block until the block "
-            "is cut. BFT uses fabric.SmartBFT.RequestBatchMaxInterval instead.")
+            "Maximum time from the first transaction of a block until the block is cut. BFT uses "
+            "fabric.SmartBFT.RequestBatchMaxInterval instead.")
             .AtLeast(MicroSeconds(1)),
         Own("fabric.BatchSize.MaxMessageCount", Form::COUNT, "500",
             "Maximum number of transactions in a block."),
@@ -176,8 +177,8 @@ DescribeFabric()
         Own("fabric.EtcdRaft.HeartbeatTick", Form::COUNT, "1",
             "Number of ticks between the leader's heartbeats.").OnlyWith(withRaft),
         Own("fabric.EtcdRaft.MaxInflightBlocks", Form::COUNT, "5",
-            "Maximum number of blocks that the leader has proposed and that have not reached "
-            "consensus yet.").OnlyWith(withRaft),
+            "While this many proposed blocks await consensus, the leader adds no new transactions "
+            "to blocks.").OnlyWith(withRaft),
         Own("fabric.EtcdRaft.SnapshotIntervalSize", Form::SIZE, "16MB",
             "An orderer takes a new Raft snapshot when the blocks since its last snapshot reach "
             "this total size.")
@@ -200,7 +201,7 @@ DescribeFabric()
         smartBft("RequestPoolSize", Form::COUNT, "100000",
             "Maximum number of transactions that wait in a BFT orderer's request pool. The default "
             "is from Fabric's sample configuration. If you load a configtx.yaml that has no "
-            "SmartBFT section, the value is 400."),
+            "SmartBFT section, the default is 400."),
         smartBft("RequestForwardTimeout", Form::TIME, "2s",
             "Time after which a follower forwards a waiting transaction to the leader.")
             .AtLeast(MilliSeconds(1)),
@@ -208,17 +209,15 @@ DescribeFabric()
             "If a transaction is still not ordered this long after a follower forwarded it to the "
             "leader, the follower requests a view change (a new leader).").AtLeast(MilliSeconds(1)),
         smartBft("RequestAutoRemoveTimeout", Form::TIME, "180s",
-            "Additional time that a transaction may wait to be ordered after its "
-            "RequestComplainTimeout has expired. After this time, the orderer drops the "
-            "transaction.")
+            "An orderer drops a transaction that is still not ordered this long after its "
+            "RequestComplainTimeout expired.")
             .AtLeast(MilliSeconds(1)),
         smartBft("ViewChangeResendInterval", Form::TIME, "5s",
             "Interval at which an orderer repeats its request for a view change (a new leader).")
             .AtLeast(MilliSeconds(1)),
         smartBft("ViewChangeTimeout", Form::TIME, "20s",
-            "Timeout for a view change (a change of leader). When it expires, the orderers abandon "
-            "that view change and start another. Each consecutive failure adds this value to the "
-            "timeout.")
+            "If a view change (a change of leader) exceeds this timeout, the orderers abandon it "
+            "and start another. Each consecutive failure adds this value to the timeout.")
             .AtLeast(MilliSeconds(1)),
         smartBft("LeaderHeartbeatTimeout", Form::TIME, "60s",
             "If a follower receives no message from the leader for this long, it requests a view "
@@ -228,7 +227,7 @@ DescribeFabric()
             "Number of heartbeats that an idle leader sends within LeaderHeartbeatTimeout. The "
             "leader never sends more than one per second.").UpTo(10'000),
         smartBft("CollectTimeout", Form::TIME, "1s",
-            "After an orderer has fetched missing blocks, it waits this long for the other "
+            "After an orderer has fetched missing blocks, it waits at most this long for the other "
             "orderers to report their current view numbers.").AtLeast(MilliSeconds(1)),
         smartBft("IncomingMessageBufferSize", Form::COUNT, "200",
             "Number of consensus messages that can wait to be processed. The value is stored in "
@@ -279,8 +278,8 @@ DescribeFabric()
         Attribute("fabric.gossip.blockGossipEnabled", "FabricPeer", "BlockGossip"),
         Own("fabric.gossip.orgLeader", Form::CHOICE, "every",
             "Which peers pull blocks from an orderer: every peer, or only the first of each "
-            "organization. With the value first, the organization's other peers receive the blocks "
-            "from its first peer by gossip.").WithChoices({"every",
+            "organization. The value 'first' requires block gossip, by which the other peers then "
+            "receive the blocks.").WithChoices({"every",
             "first"}),
         Attribute("fabric.gossip.publishStateInfoInterval", "FabricPeer",
             "PublishStateInfoInterval").OnlyWith({{"fabric.gossip.enabled", "true"}}),
@@ -322,13 +321,12 @@ DescribeFabric()
             "scenario's fabric section override the values from that file. none: no file is read.")
             .NotSwept(),
         Own("fabric.profile", Form::TEXT, "none",
-            "Name of the profile to use from the configtx.yaml that fabric.configtx "
-            "names.").NotSwept(),
+            "Name of the profile to use from the file fabric.configtx.").NotSwept(),
         Own("fabric.ordererProfile", Form::TEXT, "none",
             "Name of the profile in fabric.configtx that describes the orderers' system channel. "
-            "Only files written for Fabric before 2.3 need such a profile. With the value none, "
-            "the simulator uses the profile that defines the channel's consortium; the file must "
-            "contain exactly one such profile.")
+            "This key applies to files for Fabric before 2.3, whose channel profile has no Orderer "
+            "section. With the value none, the simulator uses the profile that defines the "
+            "channel's consortium; if several do, exactly one of them must use Raft.")
             .NotSwept(),
         Own("fabric.costs", Form::TEXT, "none",
             "Cost profile, which gives the processing times of Fabric's peers, orderers and "
@@ -376,8 +374,8 @@ DescribeFabric()
             "An administrator adds a previously removed orderer to the consenters of all channels "
             "(Raft only)."},
         {"compromise", Target::ROLES, "an orderer or leader", {"lie", "until"},
-            "An orderer deceives peers, clients or other orderers. The field named lie selects how "
-            "the orderer misbehaves.", true},
+            "An orderer deceives peers, clients or other orderers, in the way that the field 'lie' "
+            "selects.", true},
         {"expire", Target::ROLES, "a client", {},
             "The certificate of a ledger client expires.", true},
         {"forge-endorsement", Target::ROLES, "a client", {"forgery", "until"},
@@ -386,7 +384,7 @@ DescribeFabric()
             "An administrator removes an orderer from the consenters of all channels (Raft only). "
             "The orderer is added again at the time given in the field until."},
         {"replay", Target::ROLES, "a client", {"until"},
-            "A client resubmits every valid transaction that it finds in a block.", true},
+            "A client resubmits the valid transactions that it finds in new blocks.", true},
         {"revoke", Target::ROLES, "a client", {},
             "The certificate of a ledger client is revoked on all its channels.", true},
     };
@@ -397,12 +395,12 @@ DescribeFabric()
         {"leader-elected", "This orderer became the leader of a Raft term or of a BFT view.", {
             {"channel", "The channel."}}},
         {"leader-stepped-down",
-            "This Raft leader became a follower, because it lost its quorum, learned of a later "
-            "term or transferred its leadership.", {
+            "This Raft leader became a follower, for example because it lost its quorum, learned "
+            "of a later term or transferred its leadership.", {
             {"channel", "The channel."}}},
-        {"complaint", "A BFT orderer asked for a view change, which replaces the leader.", {
+        {"complaint", "A BFT orderer requested a view change (a new leader).", {
             {"channel", "The channel."},
-            {"cause", "Why the orderer suspects that the leader is faulty."}}},
+            {"cause", "Why the orderer requested the view change."}}},
         {"caught-up",
             "A BFT orderer that had fallen behind fetched its missing blocks from other "
             "orderers.", {
@@ -428,8 +426,8 @@ DescribeFabric()
             {"channel", "The channel."},
             {"peer", "The orderer that wrote its block first."}}},
         {"messages-lost",
-            "Transactions were lost because the Raft leader changed or failed. The ordering "
-            "service had acknowledged these transactions to clients, but the leader had not yet "
+            "Transactions were lost because the leading orderer failed or lost its leadership. The "
+            "ordering service had acknowledged these transactions to clients, but had not yet "
             "ordered them.", {
             {"channel", "The channel."},
             {"count", "Number of lost transactions."}}},
@@ -439,14 +437,14 @@ DescribeFabric()
             "first block that reached consensus after the election.", {
             {"channel", "The channel."},
             {"seconds",
-                "Time since the crash or stop. If the leader changed without a crash or stop, the "
-                "field gives the time since the last commit before the election."}}},
+                "Time since the leader crashed or stopped or, if it was replaced for another "
+                "reason, since the last commit before the election."}}},
         {"failed",
             "Transactions failed. The event is written at the end of their workload round (or of "
             "the run, if they belong to no round), once for each combination of result code and "
-            "error message. Error messages that differ only in words with digits, such as node "
-            "names and IDs, are counted in the same row. The column node names the first client "
-            "with that failure.", {
+            "error message. Error messages that differ only in words that contain digits, such as "
+            "node names and IDs, are counted in the same row. The column node names the first "
+            "client with that failure.", {
             {"round", "Label of the workload round."},
             {"count", "Number of transactions."},
             {"code", "Result code of the failed transactions, as in transactions.csv."},
@@ -484,48 +482,48 @@ DescribeFabric()
             {"count", "Number of write sets."}}},
         {"forked",
             "A peer committed a block that differs from the one that the orderers agreed on. If "
-            "the orderers themselves disagree, the peer's block is compared with that of the first "
-            "orderer that has a block with the same number.", {
+            "the orderers themselves disagree, the peer's block is compared with that of the "
+            "lowest-numbered orderer that has a block with that number.", {
             {"channel", "The channel."}}},
         {"compromise", "A compromised orderer started to behave maliciously."},
         {"compromise-ended", "The compromised orderer behaves correctly again."},
         {"forge-endorsement", "The client started to forge endorsements."},
         {"forge-endorsement-ended", "The client stopped forging endorsements."},
         {"replay",
-            "The client started a replay attack: it resubmits every valid transaction that it "
-            "finds in a block."},
+            "The client started a replay attack: it resubmits the valid transactions that it finds "
+            "in new blocks."},
         {"replay-ended", "The client stopped replaying transactions."},
         {"expire", "The client's certificate expired."},
         {"revoke", "The client's certificate was put on its organization's revocation list."},
         {"revoke-refused",
-            "An orderer refused the channel configuration update that revokes a certificate. The "
-            "administrator retries.", {
+            "The channel configuration update that revokes a certificate failed. The administrator "
+            "retries.", {
             {"channel", "The channel."},
             {"cause", "The error message."}}},
         {"add-consenter",
             "The simulated administrator was asked to add this orderer to the channels' "
             "consenters."},
         {"add-consenter-refused",
-            "The configuration update that adds this orderer to a channel's consenters was "
-            "refused.", {
+            "This orderer was not added to a channel's consenters: the configuration update was "
+            "refused, or the orderer already is a consenter.", {
             {"channel", "The channel."},
             {"cause", "The error message."}}},
         {"consenter-added",
-            "The orderer was added to a channel's consenters. The event's timestamp can be up to 1 "
-            "s later than the change.", {
+            "The orderer was added to a channel's consenters. The event can follow the change by "
+            "about 1 s.", {
             {"channel", "The channel."},
             {"count", "Number of consenters after the change."}}},
         {"remove-consenter",
             "The simulated administrator was asked to remove this orderer from the channels' "
             "consenters."},
         {"remove-consenter-refused",
-            "The configuration update that removes this orderer from a channel's consenters was "
-            "refused.", {
+            "This orderer was not removed from a channel's consenters: the configuration update "
+            "was refused, or the orderer is not a consenter.", {
             {"channel", "The channel."},
             {"cause", "The error message."}}},
         {"consenter-removed",
-            "The orderer was removed from a channel's consenters. The event's timestamp can be up "
-            "to 1 s later than the change.", {
+            "The orderer was removed from a channel's consenters. The event can follow the change "
+            "by about 1 s.", {
             {"channel", "The channel."},
             {"count", "Number of consenters after the change."}}},
     };
@@ -567,23 +565,23 @@ TransactionRow::Describe()
             "Label of the round. If the transaction is not part of a workload round, this column "
             "names the scenario section that defines the sender: platform, devices, traffic or "
             "keyVerification."),
-        Column("id", &Row::id, "", "Index of the transaction in its workload round, from 0."),
+        Column("id", &Row::id, "", "Index of the transaction within its round, from 0."),
         Column("client", &Row::client, "", "The client that sent the transaction."),
         Column("operation", &Row::operation, "",
-            "The operation (a named chaincode call) that the transaction invokes, or the chaincode "
-            "function if the call is not a named operation."),
+            "The operation (a named chaincode call) that the transaction invokes or, if there is "
+            "none, the chaincode function."),
         Column("kind", &Row::kind, "",
-            "Kind of call: write (a transaction that is ordered) or read (a query that one peer "
-            "evaluates)."),
+            "Kind of call: write (a transaction, meant to be ordered) or read (a query that one "
+            "peer evaluates)."),
         Column("submit_s", &Row::submitted, "s", "When the client started the transaction."),
         Column("endorsed_s", &Row::endorsed, "s", "When the client had received the endorsements."),
         Column("ordered_s", &Row::ordered, "s",
             "When the client's Submit call was acknowledged. With Raft or the SDK fabric-network, "
             "the acknowledgement means that one orderer has received the transaction, which can "
-            "still be lost. With BFT and the SDK fabric-gateway, a quorum of orderers has received "
-            "the transaction."),
+            "still be lost. With BFT and the SDK fabric-gateway, it means that a quorum of "
+            "orderers has received the transaction."),
         Column("committed_s", &Row::committed, "s",
-            "When the client's CommitStatus call returned or, with the SDK fabric-network, when "
+            "When the client's CommitStatus call succeeded or, with the SDK fabric-network, when "
             "the commit event arrived. The commit event can arrive before Submit is acknowledged."),
         Column("end_s", &Row::ended, "s", "When the transaction ended."),
         Column("latency_s", &Row::latency, "s", "Time from submit_s to end_s."),
@@ -617,7 +615,7 @@ UnconfirmedRow::Describe()
         "status during the run.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("round", &Row::round, "", "Label of the workload round, as in transactions.csv."),
-        Column("id", &Row::id, "", "Index of the transaction in its workload round, from 0."),
+        Column("id", &Row::id, "", "Index of the transaction within its round, from 0."),
         Column("client", &Row::client, "", "The client that sent the transaction."),
         Column("channel", &Row::channel, "", "Channel of the transaction."),
         Column("endorsed_s", &Row::endorsed, "s", "When the client had received the endorsements."),
@@ -668,16 +666,17 @@ BlockRow::Describe()
         Column("reason", &Row::reason, "",
             "Why the block was cut: count (it reached MaxMessageCount), bytes (the next "
             "transaction would not fit), timeout (the batch timeout expired), oversize (a "
-            "transaction exceeded PreferredMaxBytes) or config (a configuration update)."),
+            "transaction exceeded PreferredMaxBytes) or config (a configuration update needed its "
+            "own block)."),
         Column("transactions", &Row::transactions, "",
-            "Number of transactions in the block, including invalid ones and those sent by real "
-            "programs through iot-ledger serve."),
+            "Number of transactions in the block, including invalid ones and those of real "
+            "programs (iot-ledger serve)."),
         Column("bytes", &Row::bytes, "B", "Size of the block as a peer stores it."),
         Column("cut_s", &Row::cut, "s", "When the leading orderer cut the block."),
         Column("agreed_s", &Row::agreed, "s",
             "Earliest time at which any orderer knew that the block had reached consensus."),
-        Column("first_commit_s", &Row::firstCommit, "s", "When the first peer had committed the "
-                                                         "block."),
+        Column("first_commit_s", &Row::firstCommit, "s",
+            "Earliest time at which a peer committed the block."),
         Column("last_commit_s", &Row::lastCommit, "s",
             "Latest time at which a peer committed the block."),
         Column("validation_s", &Row::validation, "s",
@@ -697,9 +696,9 @@ DecisionRow::Describe()
     using Row = DecisionRow;
     // clang-format off
     static const auto table = DescribeTable("decisions", ResultTable::Join::APPEND,
-        "One row per block that a BFT leader proposed and decided. The timestamps proposed_s and "
-        "decided_s correspond to entries in a real Fabric leader's log. The file is not written if "
-        "it would be empty.", {
+        "One row per block that a BFT leader proposed and saw reach consensus. The timestamps "
+        "proposed_s and decided_s correspond to entries in a real Fabric leader's log. The file is "
+        "not written if it would be empty.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("channel", &Row::channel, "", "Channel of the block."),
         Column("block", &Row::block, "", "Block number, as in blocks.csv."),
@@ -751,10 +750,10 @@ ConflictRow::Describe()
     static const auto table = DescribeTable("conflicts", ResultTable::Join::APPEND,
         "One row per read conflict that was reported to a client. A retried transaction can have "
         "several rows. If a real program sent the transaction through iot-ledger serve, the "
-        "conflict is recorded when the first peer commits the block. In a real program's row, the "
-        "column round contains the word guests, and id is the transaction's index in the block. In "
-        "that row, client is the common name in the sender's certificate, and operation is the "
-        "chaincode function.", {
+        "conflict is recorded when the first peer commits the block. In such a row, the column "
+        "round contains the word guests, and id is the transaction's index in the block. The "
+        "column client then contains the common name in the sender's certificate, and operation "
+        "the chaincode function.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("time_s", &Row::time, "s", "When the client was notified of the conflict."),
         Column("round", &Row::round, "", "Round of the transaction, as in transactions.csv."),
@@ -762,25 +761,24 @@ ConflictRow::Describe()
         Column("attempt", &Row::attempt, "", "Number of the attempt, from 1."),
         Column("client", &Row::client, "", "The client that sent the transaction."),
         Column("operation", &Row::operation, "",
-            "The operation (a named chaincode call) that the transaction invokes, or the chaincode "
-            "function if the call is not a named operation."),
+            "The operation (a named chaincode call) that the transaction invokes or, if there is "
+            "none, the chaincode function."),
         Column("channel", &Row::channel, "", "Channel of the transaction."),
         Column("block", &Row::block, "", "Number of the block that contains this attempt."),
         Column("code", &Row::code, "",
             "Validation code: MVCC_READ_CONFLICT for a conflict on a single key, or "
             "PHANTOM_READ_CONFLICT for a conflict in a range query."),
         Column("key", &Row::key, "",
-            "The key that was read, or the start key of the range query. A backslash and "
-            "unprintable bytes are written as \\xNN; \\x01 as a start key means that the range "
-            "begins before all keys."),
+            "The first conflicting key that validation found, or the start key of the range query. "
+            "A backslash and unprintable bytes are written as \\xNN; \\x01 as a start key means "
+            "that the range begins before all keys."),
         Column("range_end", &Row::rangeEnd, "",
             "End key of the range query, or the last key fetched if the chaincode stopped reading "
             "early. Empty for a conflict on a single key, and for a range without an end."),
         Column("changed_in", &Row::changedIn, "",
-            "Which block contains the conflicting write. same-block: the value that the "
-            "transaction read was still current before its block, and an earlier transaction in "
-            "that block changed it. earlier-block: a previous block had already changed the "
-            "value."),
+            "Which block contains the conflicting write. same-block: an earlier transaction in the "
+            "same block changed the data that this transaction read. earlier-block: a previous "
+            "block had already changed that data."),
         Column("collection", &Row::collection, "",
             "Private data collection of the key. Empty for the public state. Blocks contain only "
             "the hash of a key in a collection, but the column key shows the key itself if any "
@@ -796,8 +794,8 @@ DisagreementRow::Describe()
     using Row = DisagreementRow;
     // clang-format off
     static const auto table = DescribeTable("disagreements", ResultTable::Join::APPEND,
-        "One row per endorser that disagreed: its result differs from the result of the first peer "
-        "that executed the same proposal.", {
+        "One row per endorser whose result differs from that of the first peer that executed the "
+        "same proposal.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("time_s", &Row::time, "s",
             "When the disagreeing peer (the column other_peer) finished executing the proposal."),
@@ -809,8 +807,8 @@ DisagreementRow::Describe()
         Column("attempt", &Row::attempt, "", "Number of the attempt, from 1."),
         Column("client", &Row::client, "", "The client that sent the transaction."),
         Column("operation", &Row::operation, "",
-            "The operation (a named chaincode call) that the transaction invokes, or the chaincode "
-            "function if the call is not a named operation."),
+            "The operation (a named chaincode call) that the transaction invokes or, if there is "
+            "none, the chaincode function."),
         Column("code", &Row::code, "",
             "Result code of the attempt, as in transactions.csv. Despite the disagreement, the "
             "code can be VALID if enough other endorsers agreed."),
@@ -829,8 +827,8 @@ DisagreementRow::Describe()
             "written-value or private-hash, written-keys, key-policy, read-keys, range-bounds, "
             "event, response, chaincode-version, other."),
         Column("namespace", &Row::owner, "",
-            "The chaincode that owns the key. Empty if the difference is in a status, an event or "
-            "a response."),
+            "The chaincode that owns the key. Empty if the difference concerns no key or range "
+            "query."),
         Column("collection", &Row::collection, "",
             "The key's private data collection. Empty for the public state."),
         Column("key", &Row::key, "",
@@ -842,8 +840,8 @@ DisagreementRow::Describe()
         Column("height", &Row::height, "", "Ledger height of the first endorser (the column peer) "
                                            "when it executed the proposal."),
         Column("value", &Row::value, "",
-            "The first endorser's side of the difference: the value, version, status or policy in "
-            "its result, or a key that only this endorser used. The cell shows at most 80 bytes "
+            "The differing part of the first endorser's result, such as a value, version, status "
+            "or policy, or a key that only this endorser used. The cell shows at most 80 bytes "
             "around the first difference, escaped as in conflicts.csv."),
         Column("other_peer", &Row::otherPeer, "", "The peer whose result differs."),
         Column("other_height", &Row::otherHeight, "",

@@ -28,23 +28,24 @@ DescribeWorkload()
             "divided among the workers.")
             .UpTo(MOST_WORKERS),
         Own("workload.clients", Form::COUNT, "10",
-            "Number of Fabric clients that send the workload. Each client has its own connections. "
-            "Each client also has its own identity, unless workload.identities is less than the "
-            "number of clients. Default with a Caliper benchmark file or workload module: one "
-            "client per worker, but at least one per gateway peer. With workload.network, each "
-            "worker has one client per identity in that file.").UpTo(MOST_CLIENTS),
+            "Number of Fabric clients that send the workload. Each client has its own connections "
+            "and, unless workload.identities is less than this number, its own identity. Default "
+            "with a Caliper benchmark file or workload module: one client per worker, but at least "
+            "one per gateway peer. With workload.network, each worker by default has one client "
+            "per identity in that file.").UpTo(MOST_CLIENTS),
         Structure("workload.gateways", Shape::TEXTS,
             "a list of peers such as [peer1.org1, peer1.org2]",
             "Gateway peers, to which the clients are assigned round-robin. Default: all peers, "
             "ordered so that consecutive clients use peers of different organizations. With a "
-            "Caliper benchmark file or workload module, the default is peer1 of the first "
-            "organization; with workload.network, it is peer1 of each identity's organization."),
+            "Caliper benchmark file or workload module, the default is peer1 of each channel's "
+            "first organization. With workload.network, the default is peer1 of each identity's "
+            "organization."),
         Own("workload.identities", Form::COUNT, "100000",
             "Maximum number of client identities. If there are more clients than identities, the "
-            "clients share the identities round-robin. Default with a Caliper benchmark file or "
-            "workload module: 1, or one per entry of workload.gateways if the clients belong to "
-            "several organizations or workload.network lists several "
-            "identities.").UpTo(MOST_CLIENTS),
+            "clients share the identities round-robin. With a Caliper benchmark file or workload "
+            "module, the default is 1. If those clients belong to several organizations, or "
+            "workload.network lists several identities, the default is one per entry of "
+            "workload.gateways.").UpTo(MOST_CLIENTS),
         Own("workload.connections", Form::CHOICE, "lasting",
             "How clients with the SDK fabric-gateway connect to the gateway peers. lasting: each "
             "client keeps a persistent connection, as a Go application does. caliper: each client "
@@ -56,7 +57,7 @@ DescribeWorkload()
             "Fabric SDK that the clients use. With fabric-gateway, a peer's gateway service "
             "contacts the endorsers and orderers. With the older SDK fabric-network, the client "
             "contacts the endorsers and orderers itself. To detect commits, a fabric-network "
-            "client streams blocks from each peer of its organization.")
+            "client streams blocks from the peers that workload.eventStrategy selects.")
             .WithChoices({"fabric-gateway", "fabric-network"}),
         Attribute("workload.eventStrategy", "FabricDirectClient", "EventStrategy")
             .WithChoices({"msp_all", "msp_any", "network_all", "network_any"})
@@ -77,12 +78,13 @@ DescribeWorkload()
         // of simulated time, an event at each
         Attribute("workload.timeouts.commitStatus", "FabricClient", "CommitStatusTimeout"),
         Own("workload.conflictRetries", Form::COUNT, "0",
-            "Maximum number of retries after a read conflict or mismatched endorsements. Each "
-            "retry is endorsed and ordered again, with the same arguments.")
+            "Maximum number of retries of a workload transaction after a read conflict or "
+            "mismatched endorsements. Each retry is endorsed and ordered again, with the same "
+            "arguments.")
             .FromZero().UpTo(MOST_RETRIES),
         Own("workload.conflictBackoff", Form::TIME, "0s",
-            "Maximum backoff before each retry (see workload.conflictRetries). The delay is drawn "
-            "uniformly between 0 and this value."),
+            "The delay before each retry (see workload.conflictRetries) is drawn uniformly between "
+            "0 and this value."),
         Attribute("workload.loopTime", "WorkloadRun", "LoopTime").AtLeast(MicroSeconds(1)),
         Attribute("workload.shortestSleep", "WorkloadRun", "ShortestSleep"),
         Attribute("workload.roundPause", "WorkloadRun", "RoundPause"),
@@ -111,8 +113,8 @@ DescribeWorkload()
             "uses a Caliper workload module, the module receives these values as its "
             "roundArguments. A string that is valid JSON is parsed before the module receives it."),
         Own("workload.rounds[].readOnly", Form::FLAG, "",
-            "Whether the round's operations are queries (true) or transactions that are ordered "
-            "and committed (false). This key overrides the operations' own readOnly setting."),
+            "Whether the round's operations are queries (true) or transactions to be ordered "
+            "(false). This key overrides the operations' own readOnly setting."),
         Own("workload.rounds[].txNumber", Form::TEXT, "",
             "Number of transactions in the round. As in Caliper, each worker sends an equal share, "
             "rounded down but at least 1, so the total can differ from this number."),
@@ -120,8 +122,8 @@ DescribeWorkload()
             "Alternative to txNumber: how long the round sends transactions, in seconds or with a "
             "unit."),
         Own("workload.rounds[].txPerTurn", Form::COUNT, "1",
-            "Number of transactions that a load-generating worker sends at once, as one batch. The "
-            "worker consults the round's rate controller once per batch.").UpTo(10'000),
+            "Number of transactions that a load-generating worker sends as one batch. The worker "
+            "consults the round's rate controller once per batch.").UpTo(10'000),
         Structure("workload.rounds[].rateControl", Shape::OWN, "a map of type and opts",
             "Rate controller, which decides when transactions are sent. It has the fields type and "
             "opts, as in Caliper."),
@@ -132,8 +134,8 @@ DescribeWorkload()
             "Upper limit on the txNumber of each round, to shorten the rounds without editing "
             "them. Rounds that set txDuration are not affected. 0: no limit.").FromZero(),
         Own("workload.maxTxDuration", Form::TIME, "0s",
-            "Maximum duration of each round that sets txDuration; longer rounds are shortened to "
-            "this duration. 0: no limit."),
+            "Upper limit on the txDuration of each round; longer rounds are shortened. 0: no "
+            "limit."),
         Own("workload.caliper", Form::TEXT, "none",
             "Path of a Caliper benchmark file. The file defines the workers and rounds, so the "
             "scenario must not set workload.workers or workload.rounds. none: no file is "
@@ -145,7 +147,7 @@ DescribeWorkload()
         Structure("workload.network", Shape::OWN, "a file, or its contents",
             "Path of a Caliper network configuration file, or that file's contents written inline. "
             "The file names the channels, contracts and identities that workload modules use. The "
-            "file also sets the defaults of fabric.organizations, fabric.channel and "
+            "file can also set the defaults of fabric.organizations, fabric.channel and "
             "fabric.channels.").Optional().NotSwept(),
         Own("workload.moduleTimeout", Form::TIME, "60s",
             "Wall-clock timeout: the run fails if the JavaScript code of a Caliper workload module "
@@ -170,8 +172,8 @@ DescribeWorkload()
             "Arguments of the function: strings that may contain placeholders such as ${index}, "
             "${uuid} or ${random:100}."),
         Own("workload.operations.*.readOnly", Form::FLAG, "false",
-            "true: the call is a query, which one peer evaluates. false: the transaction is "
-            "ordered and committed."),
+            "true: the call is a query, which one peer evaluates. false: the call is a "
+            "transaction, to be endorsed and ordered."),
         Structure("workload.operations.*.transient", Shape::OWN, "a map of strings by name",
             "Transient data: a map from names to strings, which may contain the same placeholders "
             "as the arguments. The endorsers see this data, but it is not part of "
@@ -179,11 +181,11 @@ DescribeWorkload()
         Structure("workload.operations.*.endorsers", Shape::NAMES,
             "a list of MSP IDs such as [Org1MSP]",
             "MSP IDs of the organizations that endorse the transaction. If the operation is a "
-            "query, the gateway peer sends it to only one of these organizations. Default: the "
-            "organizations that the endorsement policy requires.").Optional(),
+            "query, the gateway peer sends it to only one of these organizations. Default: enough "
+            "organizations to satisfy the endorsement policy.").Optional(),
         Own("workload.operations.*.chaincode", Form::TEXT, "",
             "Name of the chaincode that the operation calls (see fabric.chaincodes), or the system "
-            "chaincode qscc. Default: the chaincode set by fabric.chaincode."),
+            "chaincode qscc. Default: fabric.chaincode."),
     };
     // clang-format on
     section.tables = {CaliperRow::Describe()};

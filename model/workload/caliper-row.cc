@@ -33,14 +33,13 @@ CaliperRow::Describe()
             "Number of transactions (Succ + Fail), divided by the time from the creation of the "
             "first transaction to the creation of the last."),
         Column("Max Latency (s)", &Row::maxLatency, "s",
-            "Maximum latency of the successful transactions, each measured from its creation until "
-            "it finished."),
+            "Maximum latency of the successful transactions, measured from creation to "
+            "completion."),
         Column("Min Latency (s)", &Row::minLatency, "s",
-            "Minimum latency of the successful transactions, each measured from its creation until "
-            "it finished."),
+            "Minimum latency of the successful transactions, measured from creation to "
+            "completion."),
         Column("Avg Latency (s)", &Row::meanLatency, "s",
-            "Mean latency of the successful transactions, each measured from its creation until it "
-            "finished."),
+            "Mean latency of the successful transactions, measured from creation to completion."),
         Column("Throughput (TPS)", &Row::throughput, "1/s",
             "Number of transactions (Succ + Fail), divided by the time from the creation of the "
             "first transaction until the last one finished."),

@@ -57,16 +57,15 @@ FabricPeer::GetTypeId()
                           MakePointerAccessor(&FabricPeer::m_chaincodeCosts),
                           MakePointerChecker<ChaincodeCosts>())
             .AddAttribute("EndorserConcurrency",
-                          "Maximum number of concurrent proposals that a peer accepts from the "
-                          "network. 0: no limit. Source: core.yaml, "
-                          "peer.limits.concurrency.endorserService.",
+                          "Maximum number of concurrent proposals that a peer accepts, not "
+                          "counting those from its own gateway service. 0: no limit. Source: "
+                          "core.yaml, peer.limits.concurrency.endorserService.",
                           UintegerValue(2500),
                           MakeUintegerAccessor(&FabricPeer::endorserLimit),
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute("DeliverConcurrency",
-                          "Maximum number of concurrent Deliver and DeliverFiltered calls per "
-                          "peer. 0: no limit. Source: core.yaml, "
-                          "peer.limits.concurrency.deliverService.",
+                          "Maximum number of concurrent calls to a peer's Deliver service. 0: no "
+                          "limit. Source: core.yaml, peer.limits.concurrency.deliverService.",
                           UintegerValue(2500),
                           MakeUintegerAccessor(&FabricPeer::deliverLimit),
                           MakeUintegerChecker<uint32_t>())
@@ -126,7 +125,8 @@ FabricPeer::GetTypeId()
                 MakeBooleanChecker())
             .AddAttribute("BlockGossip",
                           "Whether a peer forwards blocks to the other peers of its organization. "
-                          "The default in Fabric 3 is false. Source: core.yaml, "
+                          "The default in Fabric 3 is false. With BFT, this key has an effect only "
+                          "if fabric.deliveryclient.policy is simple. Source: core.yaml, "
                           "peer.deliveryclient.blockGossipEnabled.",
                           BooleanValue(true),
                           MakeBooleanAccessor(&FabricPeer::isBlockGossipEnabled),
@@ -182,7 +182,8 @@ FabricPeer::GetTypeId()
                           MakeUintegerAccessor(&FabricPeer::propagationBurst),
                           MakeUintegerChecker<uint32_t>(1))
             .AddAttribute("PropagatePeerNum",
-                          "Number of peers that each gossip message is sent to. Source: core.yaml, "
+                          "Maximum number of randomly chosen peers to which a peer gossips a "
+                          "message, such as a block. Source: core.yaml, "
                           "peer.gossip.propagatePeerNum.",
                           UintegerValue(3),
                           MakeUintegerAccessor(&FabricPeer::propagationPeers),
@@ -196,8 +197,8 @@ FabricPeer::GetTypeId()
                           MakeTimeAccessor(&FabricPeer::pullRetryThreshold),
                           MakeTimeChecker(Seconds(0)))
             .AddAttribute("TransientstoreMaxBlockRetention",
-                          "A peer keeps the private data of an uncommitted transaction for at "
-                          "least this number of blocks. Source: core.yaml, "
+                          "A peer keeps the private data of an uncommitted transaction until at "
+                          "least this many more blocks are committed. Source: core.yaml, "
                           "peer.gossip.pvtData.transientstoreMaxBlockRetention.",
                           UintegerValue(20000),
                           MakeUintegerAccessor(&FabricPeer::transientBlockRetention),
