@@ -88,13 +88,14 @@ KeyExperiment::GetTypeId()
                           MakeUintegerChecker<uint64_t>(1, 268000000))
             .AddAttribute("Rounds",
                           "Number of rounds. In each round, one device verifies the recipient's "
-                          "public key and then sends data encrypted with that key.",
+                          "public key and, if verification succeeds, sends data encrypted with "
+                          "that key.",
                           UintegerValue(20),
                           MakeUintegerAccessor(&KeyExperiment::m_rounds),
                           MakeUintegerChecker<uint32_t>(0, 1'000'000))
             .AddAttribute("VerificationTimeout",
-                          "Timeout for a sender to receive the answers of all devices that it has "
-                          "asked to confirm a public key.",
+                          "Timeout for a sender to receive all answers when it verifies a public "
+                          "key, whether from devices, the broker or the ledger.",
                           TimeValue(Seconds(30)),
                           MakeTimeAccessor(&KeyExperiment::m_verificationTimeout),
                           MakeTimeChecker(NanoSeconds(1)))
@@ -131,7 +132,8 @@ KeyExperiment::GetTypeId()
                 "DataSendEnds",
                 "When the sending of encrypted data (the operation datasend) counts as complete. "
                 "recipient: when the recipient has decrypted the data. everyone: when every device "
-                "has tried to decrypt the data (the protocol mtp delivers it to all devices).",
+                "except the sender has tried to decrypt the data (the protocol mtp delivers it to "
+                "all devices).",
                 StringValue("recipient"),
                 MakeStringAccessor(&KeyExperiment::m_dataSendEnds),
                 MakeStringChecker())
@@ -154,11 +156,11 @@ KeyExperiment::GetTypeId()
                           MakeStringAccessor(&KeyExperiment::m_aes),
                           MakeStringChecker())
             .AddAttribute("Qos",
-                          "MQTT quality of service (QoS) of the messages in key verification. This "
-                          "key is also the default QoS of device programs, and of the publishers "
-                          "and subscribers in the scenario's traffic section. A client in the "
-                          "traffic section uses a persistent session at QoS 1 and 2, and a clean "
-                          "session at QoS 0.",
+                          "MQTT quality of service (QoS) of the messages that devices publish in "
+                          "key verification. This key is also the default QoS of device programs, "
+                          "and of the publishers and subscribers in the scenario's traffic "
+                          "section. A client in the traffic section uses a persistent session at "
+                          "QoS 1 and 2, and a clean session at QoS 0.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&KeyExperiment::m_qos),
                           MakeUintegerChecker<uint8_t>(0, 2));

@@ -57,11 +57,11 @@ DescribeKeyVerification()
             .OnlyWith({sscp}),
         Own("keyVerification.verification.type", Form::CHOICE, "broadcast",
             "Strategy with which a sender verifies its copy of the recipient's public key. "
-            "broadcast: the sender asks all devices to compare their copies with its own. quorum: "
-            "the sender asks a random sample of the devices. cached: the sender uses another "
-            "strategy, and caches the result. digest: the sender checks a Merkle proof against a "
-            "root that the broker has signed. ledger: the sender looks up the key's hash on the "
-            "ledger. none: keys are not verified. Short form: `verification: quorum`.")
+            "broadcast: the sender asks all devices to compare their copies with the sender's. "
+            "quorum: the sender asks a random sample of the devices. cached: the sender uses "
+            "another strategy, and caches the result. digest: the sender checks a Merkle proof "
+            "against a root that the broker has signed. ledger: the sender looks up the key's hash "
+            "on the ledger. none: keys are not verified. Short form: `verification: quorum`.")
             .WithChoices({"broadcast", "quorum", "cached", "digest", "ledger", "none"})
             .OrOwn(OWN_VERIFICATIONS.kind),
         OwnParameters("keyVerification.verification.parameters", "the strategy plug-in"),
@@ -103,12 +103,12 @@ DescribeKeyVerification()
         Attribute("crypto.aes", "MtpExperiment", "Aes").WithChoices({"aes-128-gcm", "aes-256-gcm",
             "aes-128-cbc", "aes-256-cbc"}),
         Own("faults[].device", Form::COUNT, "",
-            "For a tamper-key fault: the device whose stored copy of a public key is altered, "
-            "given by its number."),
+            "For a tamper-key fault: the number of the device whose stored copy of a public key is "
+            "altered."),
         Own("faults[].target", Form::COUNT, "",
-            "For a tamper-key fault: the device that owns the altered key, given by its number. "
-            "For a compromised broker: the device whose public key the broker falsifies, given by "
-            "its number (default: all devices)."),
+            "For a tamper-key fault: the number of the device that owns the altered key. For a "
+            "compromised broker: the number of the device whose public key the broker falsifies "
+            "(default: all devices)."),
         Own("faults[].topic", Form::TEXT, "",
             "For a tamper-key fault with the protocol sscp: the name of the topic whose key is "
             "altered. Give either this field or faults[].target."),
@@ -119,10 +119,10 @@ DescribeKeyVerification()
             .WithChoices({"none", "attacker"}),
         Own("faults[].devices", Form::TEXT, "",
             "For a compromise fault: how many devices are compromised, as a number (12) or a "
-            "percentage (30%). A compromised device confirms every key that it is asked to verify "
-            "(it answers Check). The compromised devices are chosen at random among those that no "
-            "fault names. For a sybil fault: the number of fake devices, or a percentage of the "
-            "number of real devices."),
+            "percentage (30%). A compromised device confirms every key that it is asked to verify. "
+            "The compromised devices are chosen at random among those that no fault names as its "
+            "device, target or victim. For a sybil fault: the number of fake devices, or a "
+            "percentage of the number of real devices."),
         Own("faults[].broker", Form::FLAG, "false",
             "For a compromise fault: whether the broker is compromised. A compromised broker "
             "distributes the attacker's public key in place of a device's public key."),
@@ -131,7 +131,7 @@ DescribeKeyVerification()
             "numbers. Default: all devices."),
         Own("faults[].forgeAnswers", Form::FLAG, "false",
             "Whether a compromised broker also forges the devices' answers to verification "
-            "requests, so that they confirm the key (the answer Check)."),
+            "requests, so that the answers confirm the false key."),
         Own("faults[].message", Form::CHOICE, "data",
             "For a replay fault: the type of message that the attacker records and resends (data, "
             "answer or register). For a flood fault: whether the attacker sends data that nobody "
@@ -206,10 +206,10 @@ DescribeKeyVerification()
             "The node refused a replayed message, or refused the attacker's connection."},
         {"sybil-accepted", "The broker registered a fake device."},
         {"sybil-refused",
-            "The broker refused the connection of the attacker or of one of its fake devices."},
+            "The broker refused the connection of an attacker's fake device."},
         {"flood-accepted",
-            "The messages or connections of a flood (denial-of-service) attack reached the broker, "
-            "and none of the attacker's connections was refused or cut off."},
+            "At least one message or connection of a flood (denial-of-service) attack reached the "
+            "broker, and none of the attacker's connections was refused or cut off."},
         {"flood-refused",
             "A connection of a flooding attacker was refused or cut off, or none of the attacker's "
             "messages or connections reached the broker."},
@@ -248,11 +248,10 @@ OperationRow::Describe()
             "topic-subscribe, topic-send, or the type of an attack."),
         Column("id", &Row::id, "", "Number of the operation in order of start, from 1."),
         Column("source", &Row::source, "",
-            "The device that started the operation. For an attack, this column names the "
-            "attacker."),
+            "The device that started the operation. For an attack, the source is the attacker."),
         Column("target", &Row::target, "",
             "The device or topic that the operation concerns; the word all means all devices. For "
-            "an attack, this column names the victim."),
+            "an attack, the target is the attacked node."),
         Column("devices", &Row::devices, "",
             "Number of devices that take part, including the source; 0 for an attack. For the "
             "operations pubcheck and datasend, this column counts all devices, even if the sender "
@@ -263,8 +262,8 @@ OperationRow::Describe()
         Column("latency_s", &Row::latency, "s", "Time from start_s to end_s; 0 for an attack."),
         Column("outcome", &Row::outcome, "",
             "How the operation ended: ok, mismatch (verification found a different key), timeout "
-            "or undeliverable (the data could not be sent or did not arrive). The outcome of an "
-            "attack is accepted or refused."),
+            "or undeliverable (the data could not be sent, delivered or decrypted). The outcome of "
+            "an attack is accepted or refused."),
         Column("keygen_s", &Row::keygen, "s",
             "Part of the latency spent generating key pairs, on devices and, with the protocol "
             "SSCP, on the broker."),
@@ -272,8 +271,8 @@ OperationRow::Describe()
             "Part of the latency spent encrypting and decrypting, on devices and, with the "
             "protocol SSCP, on the broker."),
         Column("network_s", &Row::network, "s",
-            "Part of the latency spent in transit, including time queued in connections and time "
-            "waiting for an answer that never arrives."),
+            "Part of the latency spent in transit, queued in connections, or waiting for an answer "
+            "that never arrives."),
         Column("broker_s", &Row::broker, "s", "Part of the latency spent in the broker's queue and "
                                               "processing."),
         Column("device_s", &Row::device, "s",
@@ -282,11 +281,11 @@ OperationRow::Describe()
             "Number of answers that the sender received to its key verification request."),
         Column("mismatches", &Row::mismatches, "",
             "Number of answers that reported a key different from the sender's copy. A mismatch "
-            "that the sender detected itself adds one to this count."),
+            "that the sender detected itself also counts."),
         Column("bytes", &Row::bytes, "B",
-            "Bytes of the operation's MQTT packets (or TLS records) to and from the broker. If the "
-            "broker announces several public keys in one message, all bytes of that message are "
-            "attributed to the operation that registered the first key."),
+            "Bytes of the operation's PUBLISH packets (or their TLS records) to and from the "
+            "broker. If the broker announces several public keys in one message, all bytes of that "
+            "message are attributed to the operation that registered the first key."),
     });
     // clang-format on
     return table;

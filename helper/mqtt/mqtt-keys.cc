@@ -113,9 +113,9 @@ DescribeMqtt()
         Structure("mqtt.acl", Shape::LIST,
             "a list of rules such as [{ topic: 'plant/%c', access: write }]",
             "Access control list of all brokers, as in mosquitto's acl_file. If the list has any "
-            "rule, clients may publish and receive only what a rule allows. The rules for a "
-            "client's user, or for anonymous clients, take precedence over the rules for all "
-            "clients. Among rules of the same kind, deny takes precedence.").Optional(),
+            "rule, clients may publish and receive only what a rule allows. Rules for a specific "
+            "user or for anonymous clients override rules for all clients. Otherwise, a deny rule "
+            "overrides a rule that allows access.").Optional(),
         Own("mqtt.acl[].topic", Form::TEXT, "",
             "Topic filter to which the rule applies. In a rule for all clients, %c stands for the "
             "client identifier and %u for the user name.").Required(),
@@ -174,8 +174,9 @@ DescribeMqtt()
             "A client violated the MQTT protocol, and the broker closed its connection.", {
             {"peer", "The client. Empty if the client has no client identifier yet."},
             {"cause", "The violation."}}},
-        {"refused", "An MQTT broker refused a client's connection. Refusals that the events denied "
-            "and rate-limited report do not produce this event.", {
+        {"refused",
+            "An MQTT broker refused a client's connection. A refusal that is reported as denied or "
+            "rate-limited does not produce this event.", {
             {"peer", "The client. Empty if the client has no client identifier yet."},
             {"cause", "The reason."}}},
         {"denied",
@@ -198,10 +199,11 @@ DescribeMqtt()
             "A broker or bridge dropped a message because the recipient's queue was full. A broker "
             "also drops a message that has expired, or that exceeds the recipient's maximum packet "
             "size. The first ten drops for each recipient have a row each, and a final row counts "
-            "the remaining drops. The same event also reports QoS 0 messages that a disconnected "
+            "the remaining drops. This event also reports QoS 0 messages that a disconnected "
             "client or bridge dropped.", {
             {"peer",
-                "The intended recipient. Empty for messages dropped while disconnected."},
+                "The intended recipient. Empty if a disconnected client or bridge dropped its own "
+                "QoS 0 messages."},
             {"count", "Number of messages."}}},
         {"backlog-overflow",
             "The broker's listen backlog was full during the run, so TCP segments of connecting "
@@ -229,8 +231,8 @@ BalanceRow::Describe()
         Column("run", &Row::run, "", "Number of the run."),
         Column("group", &Row::group, "", "Group of the publishers, such as publisher or sensor."),
         Column("subscriber", &Row::subscriber, "",
-            "Client identifier of the subscriber, or the filter of a shared subscription. Empty "
-            "if there is no subscriber."),
+            "Client identifier of the subscriber. A shared subscription can appear under its "
+            "filter instead. Empty if there is no subscriber."),
         Column("outcome", &Row::outcome, "",
             "What happened to the messages: ok (delivered), lost, in-flight (still queued or in "
             "transit at the end of the run) or no-subscriber (no client subscribes to the topic)."),
@@ -238,8 +240,8 @@ BalanceRow::Describe()
             "Why the messages were lost, or what blocks them if they are in flight. Empty if they "
             "are neither lost nor blocked."),
         Column("node", &Row::node, "",
-            "The client (publisher or subscriber) on whose connection the messages were lost or "
-            "are blocked. Empty if they are neither lost nor blocked."),
+            "The publisher, subscriber or bridge on whose connection the messages were lost or are "
+            "blocked. Empty if they are neither lost nor blocked."),
         Column("count", &Row::count, "", "Number of messages."),
     });
     // clang-format on
@@ -258,15 +260,16 @@ DeliveryRow::Describe()
         Column("publisher", &Row::publisher, "", "Client identifier of the publisher."),
         Column("group", &Row::group, "", "Group of the publisher."),
         Column("subscriber", &Row::subscriber, "",
-            "Client identifier of the subscriber, or the filter of a shared subscription."),
+            "Client identifier of the subscriber. A shared subscription can appear under its "
+            "filter instead."),
         Column("topic", &Row::topic, "", "Topic of the message."),
         Column("sent_s", &Row::sent, "s", "When the publisher called publish."),
         Column("latency_s", &Row::latency, "s",
             "Time from sent_s until the subscriber's client received the message. Empty unless "
             "the outcome is ok."),
         Column("outcome", &Row::outcome, "",
-            "Same meaning as the column of this name in balance.csv."),
-        Column("cause", &Row::cause, "", "Same meaning as the column of this name in balance.csv."),
+            "Same as this column in balance.csv."),
+        Column("cause", &Row::cause, "", "Same as this column in balance.csv."),
     });
     // clang-format on
     return table;

@@ -117,12 +117,13 @@ MqttBroker::GetTypeId()
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&MqttBroker::m_subscribeCost),
                           MakeTimeChecker(Time(0)))
-            .AddAttribute("PasswordCost",
-                          "CPU time to hash the password in a CONNECT whose user name the "
-                          "AccessControl knows. It is added to all other costs, also to a profile's.",
-                          TimeValue(Time(0)),
-                          MakeTimeAccessor(&MqttBroker::m_passwordCost),
-                          MakeTimeChecker(Time(0)))
+            .AddAttribute(
+                "PasswordCost",
+                "CPU time to hash the password in a CONNECT whose user name the "
+                "AccessControl knows. It is added to all other costs, also to a profile's.",
+                TimeValue(Time(0)),
+                MakeTimeAccessor(&MqttBroker::m_passwordCost),
+                MakeTimeChecker(Time(0)))
             .AddAttribute("Threads",
                           "Number of event loops in the broker; mosquitto has 1. Each loop runs on "
                           "its own core if a core is free. The maximum value is the same as for "
@@ -162,16 +163,16 @@ MqttBroker::GetTypeId()
                           "Maximum number of QoS 1 and 2 messages queued for a client; additional "
                           "messages are dropped. While the client is connected, the limit is "
                           "higher by the size of the client's in-flight window (see "
-                          "mqtt.mosquitto). The broker also drops QoS 0 messages for a client "
-                          "while the number of packets that wait to be sent to that client is at "
-                          "this limit. 0: no limit. Source: mosquitto 2.0, max_queued_messages.",
+                          "mqtt.mosquitto). The broker also drops a QoS 0 message if it already "
+                          "has mqtt.maxQueuedMessages unsent packets for the client. 0: no limit. "
+                          "Source: mosquitto 2.0, max_queued_messages.",
                           UintegerValue(1000),
                           MakeUintegerAccessor(&MqttBroker::m_maxQueued),
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute("MaxQueuedBytes",
-                          "Maximum total size of the payloads queued for a client [B]. This limit "
-                          "applies in addition to mqtt.maxQueuedMessages. 0: no limit. Source: "
-                          "mosquitto 2.0, max_queued_bytes.",
+                          "Maximum total payload size of the QoS 1 and 2 messages queued for a "
+                          "client [B]. This limit applies in addition to mqtt.maxQueuedMessages. "
+                          "0: no limit. Source: mosquitto 2.0, max_queued_bytes.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&MqttBroker::m_maxQueuedBytes),
                           MakeUintegerChecker<uint64_t>())
@@ -188,8 +189,8 @@ MqttBroker::GetTypeId()
                           "Whether a message of a shared subscription is reassigned to another "
                           "subscriber of the group if its recipient disconnects. Reassignment "
                           "applies to unacknowledged QoS 1 messages and to unsent QoS 2 messages "
-                          "(MQTT 5.0, 4.8.2). If this key is false, the message stays queued for "
-                          "its original recipient, as in mosquitto 2.0.",
+                          "(MQTT 5.0, 4.8.2). If this key is false, the message stays in its "
+                          "original recipient's session, as in mosquitto 2.0.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&MqttBroker::m_redispatchShared),
                           MakeBooleanChecker())
@@ -278,7 +279,7 @@ MqttBroker::GetTypeId()
                           MakeBooleanChecker())
             .AddAttribute("AutosaveInterval",
                           "Interval at which a broker with mqtt.persistence saves its state, "
-                          "starting when the broker starts. As in mosquitto, the actual interval "
+                          "counted from the broker's start. As in mosquitto, the actual interval "
                           "is 1 s longer than this value. 0: the broker never saves while it runs. "
                           "Source: mosquitto 2.0, autosave_interval.",
                           TimeValue(Seconds(1800)),

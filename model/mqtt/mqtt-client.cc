@@ -578,10 +578,10 @@ MqttClient::AddConnection(TypeId tid)
             MakeTimeAccessor(&MqttClient::m_keepAlive),
             MakeTimeChecker(Time(0), Seconds(UINT16_MAX)))
         .AddAttribute("ConnectTimeout",
-                      "Timeout for establishing the transport connection to the broker. When it "
-                      "expires, the client retries as it does after a lost connection. 0: the "
-                      "client waits until TCP itself times out. The default is the same as in "
-                      "paho.mqtt.python 1.6.1 (client.py, _connect_timeout).",
+                      "Timeout for establishing the TCP connection to the broker. When it expires, "
+                      "the client retries as it does after a lost connection. 0: the client waits "
+                      "until TCP itself times out. The default is the same as in paho.mqtt.python "
+                      "1.6.1 (client.py, _connect_timeout).",
                       TimeValue(Seconds(5)),
                       MakeTimeAccessor(&MqttClient::m_connectTimeout),
                       MakeTimeChecker(Time(0)))

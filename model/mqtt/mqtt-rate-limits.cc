@@ -74,16 +74,14 @@ MqttRateLimits::GetTypeId()
                           MakeDoubleAccessor(&MqttRateLimits::deliveries),
                           MakeDoubleChecker<double>(0, HIGHEST))
             .AddAttribute("BytesIn",
-                          "Maximum total size of the MQTT packets that the broker reads from each "
-                          "connection in one second [B]. Additional packets are delayed. 0: no "
-                          "limit.",
+                          "Maximum bytes per second of MQTT packets that the broker reads from "
+                          "each connection [B]. Additional packets are delayed. 0: no limit.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&MqttRateLimits::bytesIn),
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute("BytesOut",
-                          "Maximum total size of the MQTT packets that the broker sends on each "
-                          "connection in one second [B]. Additional packets are delayed. 0: no "
-                          "limit.",
+                          "Maximum bytes per second of MQTT packets that the broker sends on each "
+                          "connection [B]. Additional packets are delayed. 0: no limit.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&MqttRateLimits::bytesOut),
                           MakeUintegerChecker<uint32_t>())
