@@ -96,14 +96,14 @@ DescribeDevices()
             "group named meter are named meter1, meter2 …, and the entry hosts.meter configures "
             "their machines."),
         Own("devices.duration", Form::TIME, "3600s",
-            "Maximum run time of the device programs. In a scenario with a ledger, the run time is "
-            "measured from when the chaincode can be invoked. If the scenario has a platform "
-            "section, the run time is measured from when its applications begin to send requests.")
+            "Maximum run time of the device programs. With a platform section, this period begins "
+            "when the applications start to send requests. Otherwise, with a fabric section, it "
+            "begins when the chaincode can be invoked.")
             .AtLeast(NanoSeconds(1)),
         Own("devices.startSpread", Form::TIME, "1s",
             "Each device connects after a random delay, drawn uniformly between 0 and this value. "
-            "Its program starts after the same delay, measured from the start of devices.duration, "
-            "but not before the first connection attempt has succeeded or failed."),
+            "The device's program starts with the same delay after the period devices.duration "
+            "begins, but not before the first connection attempt has ended."),
         Own("devices.*.program", Form::TEXT, "",
             "Program (a plug-in) that each device of the group runs. If you run the scenario from "
             "a Python script, you can omit this key and pass the program as an argument.")
@@ -112,8 +112,8 @@ DescribeDevices()
         Own("devices.*.count", Form::COUNT, "1", "Number of devices in the group.").UpTo(1'000'000),
         Own("devices.*.lastingSession", Form::FLAG, "false",
             "Whether the devices use persistent sessions, which the broker keeps while a device is "
-            "disconnected. QoS 1 and 2 messages then survive a lost connection, in both "
-            "directions."),
+            "disconnected. QoS 1 and 2 messages to and from a device can then be delivered after "
+            "it reconnects."),
         Own("devices.*.keys", Form::FLAG, "true",
             "Whether the devices take part in key verification, if the scenario has a "
             "keyVerification section. Devices that take part have key pairs, answer other devices' "
@@ -125,8 +125,8 @@ DescribeDevices()
         Own("devices.*.organization", Form::TEXT, "",
             "Name of the organization that issues the devices' identities, such as Org2. The "
             "devices use that organization's first channel. Each device uses one of the "
-            "organization's peers as its gateway, assigned round-robin. Default: the devices are "
-            "assigned round-robin to all organizations."),
+            "organization's peers as its Fabric gateway, assigned round-robin. Default: the "
+            "devices are assigned round-robin to all organizations."),
         Structure("devices.*.attributes", Shape::OWN, "a map",
             "Attributes in the devices' Fabric certificates, such as { role: meter }. These "
             "attributes override fabric.organizations[].attributes.")
@@ -149,9 +149,9 @@ DeviceRow::Describe()
     static const auto table = DescribeTable("devices", ResultTable::Join::APPEND,
         "One row for each call of node.record by a device program. After the fixed columns, there "
         "is one column for each keyword argument that programs pass to node.record. Omitted "
-        "keywords leave empty cells, and booleans are 0 or 1. A column is read as text if any of "
-        "its cells is not a number (such as open or NA), or is a number in an unusual notation "
-        "(such as 007, 1.50 or +1).", {
+        "keywords leave empty cells, and booleans are 0 or 1. The Python API reads a column as "
+        "text if it contains a non-numeric value (such as open or NA), or a number in an unusual "
+        "notation (such as 007, 1.50 or +1).", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("time_s", &Row::time, "s", "When node.record was called."),
         Column("node", &Row::node, "", "The device."),
@@ -175,13 +175,14 @@ PublishRow::Describe()
         Column("topic", &Row::topic, "", "Topic of the message."),
         Column("qos", &Row::qos, "", "Quality of service: 0, 1 or 2."),
         Column("bytes", &Row::bytes, "B", "Size of the payload."),
-        Column("start_s", &Row::start, "s", "When the publisher called publish."),
+        Column("start_s", &Row::start, "s", "When the program called publish."),
         Column("latency_s", &Row::latency, "s",
             "Time from publishing until the broker's acknowledgement arrived or, with QoS 0, until "
             "the connection accepted the message. Empty unless the outcome is ok."),
         Column("outcome", &Row::outcome, "",
-            "How the publish ended: ok, refused, lost or unfinished (still in flight at the end of "
-            "the run)."),
+            "How the publish ended: ok (acknowledged, or sent at QoS 0), refused (the broker does "
+            "not accept the message), lost (no connection, or a crash) or unfinished (still "
+            "pending when the run ended)."),
     });
     // clang-format on
     return table;

@@ -27,31 +27,30 @@ DescribePlatform()
     section.keys = {
         Own("platform.duration", Form::TIME, "600s",
             "How long the applications keep sending service requests. The applications start when "
-            "all providers (the devices that offer services) have registered on the "
-            "ledger.").AtLeast(NanoSeconds(1)),
+            "all providers (the devices that offer services) have registered on the ledger, or "
+            "platform.patience has expired.").AtLeast(NanoSeconds(1)),
         Own("platform.startSpread", Form::TIME, "1s",
             "Each provider (a device that offers services) starts to register after a random "
             "delay, drawn uniformly between 0 and this value. The delay is measured from when the "
-            "chaincode can be invoked and all nodes have enrolled with their certificate "
-            "authority. Each camera of storage.streaming starts its stream after a random delay in "
-            "the same range, measured from the start of the run."),
+            "chaincode can be invoked and enrollment (platform.enroll) has finished. Each camera "
+            "of storage.streaming starts its stream after a random delay in the same range, "
+            "measured from the start of the run."),
         Own("platform.patience", Form::TIME, "60s",
             "Inactivity timeout during startup. If no further provider (a device that offers "
             "services) registers for this long, the applications start without waiting for the "
-            "remaining providers. The timeout also applies to enrollment with the certificate "
-            "authorities. If enrollment makes no progress for this long, the applications send no "
-            "requests at all. However, if every node that has not enrolled has crashed, startup "
-            "continues without those nodes.")
+            "remaining providers. If enrollment with the certificate authorities stalls for this "
+            "long, the applications send no requests, unless only crashed nodes have yet to "
+            "enroll. In that case, startup continues without the crashed nodes.")
             .AtLeast(MilliSeconds(1)),
         Own("platform.enroll", Form::FLAG, "true",
             "Whether devices and applications first enroll with their organization's certificate "
-            "authority (the nodes ca1, ca2 …). If false, their Fabric identities are "
-            "preinstalled."),
+            "authority (the nodes ca1, ca2 …), directly or through their MQTT gateway. If false, "
+            "their Fabric identities are preinstalled."),
         Attribute("platform.orderReads", "PlatformSdk", "OrderReads"),
         Own("platform.gateways.count", Form::COUNT, "0",
-            "Number of MQTT gateways. Devices and applications send calls through an MQTT broker "
-            "to these gateways, which access the ledger on their behalf. 0: devices and "
-            "applications access the ledger directly.")
+            "Number of MQTT gateways. By default, devices and applications send their calls "
+            "through an MQTT broker to a gateway, which accesses the ledger for them. 0: devices "
+            "and applications access the ledger directly.")
             .FromZero().UpTo(1000),
         Own("platform.gateways.protocol", Form::CHOICE, "mqtt",
             "Protocol between the MQTT gateways and their clients: plain MQTT messages (mqtt), or "
@@ -66,11 +65,11 @@ DescribePlatform()
             .OnlyWith({hasGateways})
             .OnlyWith({{"platform.gateways.batchSize", "1", true}}),
         Own("platform.gateways.maxCalls", Form::COUNT, "0",
-            "Maximum number of concurrent ledger calls per MQTT gateway; additional messages are "
-            "queued at the gateway. Each service request, or batch of requests, counts as two "
-            "ledger calls toward this limit. 0: the limit is automatic; 80 % of a peer's "
-            "concurrency limit (fabric.limits.gatewayService) is divided among the MQTT gateways "
-            "that use that peer.")
+            "Maximum number of concurrent ledger calls that an MQTT gateway makes for incoming "
+            "MQTT requests and messages; the rest are queued. Each service request, or batch of "
+            "requests, counts as two ledger calls toward this limit. 0: the MQTT gateways that use "
+            "the same peer divide 80 % of its concurrency limit (fabric.limits.gatewayService) "
+            "equally.")
             .FromZero().UpTo(1'000'000),
         Structure("platform.gateways.topics", Shape::RULES, "a rule, or a list of them",
             "A rule, or a list of rules, by which the gateways forward messages from ordinary MQTT "
@@ -85,8 +84,8 @@ DescribePlatform()
             "request."),
         Own("platform.gateways.topics[].operation", Form::TEXT, "",
             "Alternative to the key 'service': an entry of workload.operations that the gateway "
-            "invokes for each matching message. In the operation's arguments, the placeholder "
-            "${argument:payload} is replaced by the message's payload."),
+            "invokes for each matching message. In the operation's arguments, ${argument:payload} "
+            "is replaced by the message's payload (base64-encoded if binary)."),
         Structure("platform.providers", Shape::GROUPS, "a group of nodes, or a list of them",
             "A group of devices that offer services, or a list of groups. The devices are named "
             "provider1, provider2 …"),
@@ -94,7 +93,7 @@ DescribePlatform()
             "Number of devices in the group.").UpTo(100'000),
         Structure("platform.providers[].services", Shape::NAMES,
             "names of services, without slashes, such as [light, lock]",
-            "Names of the services that each device offers, or a single name.").Required(),
+            "The services that each device offers: one name or a list.").Required(),
         Structure("platform.providers[].organizations", Shape::NAMES,
             "names of organizations such as [Org1, Org2]",
             "Organizations in which each device offers its services, with one identity per "
@@ -109,8 +108,8 @@ DescribePlatform()
         Attribute("platform.providers[].payload", "TimedAction", "AnswerBytes").InBytes()
             .OnlyWith({hasNoStorage}),
         Own("platform.providers[].handler", Form::TEXT, "",
-            "Plug-in that handles the service requests. The plug-in takes the place of the keys "
-            "computeTime, actTime, variation and payload.")
+            "Plug-in that handles the service requests. The plug-in replaces the keys computeTime, "
+            "actTime, variation and payload.")
             .OrOwn(OWN_HANDLERS.kind).OnlyWith({{"storage", "none"}}),
         OwnParameters("platform.providers[].parameters", "the handler plug-in"),
         Own("platform.providers[].asks", Form::TEXT, "",
@@ -136,8 +135,8 @@ DescribePlatform()
             .UpTo(100'000),
         Own("platform.applications[].service", Form::TEXT, "",
             "Name of the service that the applications request. If several devices offer the "
-            "service, the applications are spread across them. If a request fails or times out, "
-            "the application retries it at the next device, and tries each device at most once.")
+            "service, the applications are spread across them. A request that gets no response is "
+            "retried at another of these devices, up to as many attempts as there are devices.")
             .Required(),
         Own("platform.applications[].organization", Form::TEXT, "",
             "Organization that issues the applications' identities. Default: the applications are "
@@ -149,8 +148,8 @@ DescribePlatform()
             "Where the data of a service request is stored: on the ledger in the request itself "
             "(ledger), off-chain in the object store (objects), or off-chain in the message queue "
             "(queue). The scenario's storage section configures the object store and the queue. "
-            "For off-chain data, the request contains only a reference and an integrity "
-            "proof.").WithChoices({"ledger", "objects", "queue"}),
+            "With off-chain storage, the request contains a reference and an integrity proof "
+            "instead of the data.").WithChoices({"ledger", "objects", "queue"}),
         Own("platform.applications[].sealed", Form::FLAG, "false",
             "Whether a request's off-chain data is encrypted for the receiving device."),
         Own("platform.applications[].useGateway", Form::FLAG, "true",
@@ -236,27 +235,29 @@ RequestRow::Describe()
         "One row per service request, in order of completion, with a timestamp for each stage. A "
         "timestamp is empty if the request did not reach that stage. If a request does not pass "
         "through an MQTT gateway, the timestamps broker_s, gateway_s and forwarded_s all equal "
-        "start_s. A request that is retried at another device gets a new row; if it passes through "
-        "an MQTT gateway, only the last attempt has a row.", {
+        "start_s. Each retry has its own row, but for requests through an MQTT gateway only the "
+        "last attempt is recorded.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("id", &Row::id, "",
             "UUID of the request. Requests that an MQTT gateway combined into a batch have the "
             "same UUID."),
         Column("application", &Row::application, "",
-            "The node that sent the request: an application, an MQTT gateway or a device."),
+            "The requester: an application, a device, or an MQTT gateway that forwards a message "
+            "(platform.gateways.topics)."),
         Column("provider", &Row::provider, "",
             "The device to which the request was addressed. The cell can be empty if an MQTT "
             "gateway never forwarded the request."),
         Column("service", &Row::service, "",
             "Name of the requested service. Empty if the column provider is empty."),
         Column("attempt", &Row::attempt, "", "Number of the attempt, from 1."),
-        Column("start_s", &Row::start, "s", "When the application started the request."),
+        Column("start_s", &Row::start, "s",
+            "When this attempt started. With an MQTT gateway, when the whole request started."),
         Column("broker_s", &Row::atBroker, "s",
             "When the MQTT broker received the application's call."),
         Column("gateway_s", &Row::atGateway, "s",
             "When the MQTT gateway received the application's call."),
         Column("forwarded_s", &Row::forwarded, "s",
-            "When the MQTT gateway began to process the batch that contains the call."),
+            "When the MQTT gateway started this attempt, after batching and queuing."),
         Column("queried_s", &Row::queried, "s",
             "When the application, or its MQTT gateway, had found the service in the ledger's "
             "service registry."),
@@ -272,15 +273,15 @@ RequestRow::Describe()
             "When the first peer committed the request's block. Empty if request_notified_s is "
             "empty."),
         Column("request_notified_s", &Row::requestNotified, "s",
-            "When the device, or its MQTT gateway, received the request's chaincode event."),
+            "When the provider, or its MQTT gateway, received the request's chaincode event."),
         Column("request_fetched_s", &Row::requestFetched, "s",
-            "When the device, or its MQTT gateway, had read the request from the ledger."),
+            "When the provider, or its MQTT gateway, had read the request from the ledger."),
         Column("retrieved_s", &Row::retrieved, "s",
-            "When the device had fetched and verified the off-chain data. Without such data, equal "
-            "to request_fetched_s."),
+            "When the provider finished fetching and checking the off-chain data. Without such "
+            "data, equal to request_fetched_s."),
         Column("acted_s", &Row::acted, "s",
-            "When the device had carried out the request. If the device calls another service, "
-            "this includes the wait for that service's response."),
+            "When the provider had carried out or refused the request, and any call to another "
+            "service had ended."),
         Column("responded_s", &Row::responded, "s",
             "When the endorsed response was submitted for ordering."),
         Column("response_ordered_s", &Row::responseOrdered, "s",
@@ -297,14 +298,15 @@ RequestRow::Describe()
         Column("latency_s", &Row::latency, "s",
             "Time from start_s until the request ended, whatever its outcome."),
         Column("outcome", &Row::outcome, "",
-            "How the request ended: ok (the device carried out the request), refused (the device "
-            "responded with a nonzero status), unavailable (the service was not registered), "
-            "timeout (no response arrived) or failed (a transaction failed, the off-chain data "
-            "could not be stored, the response could not be read, or the requester crashed)."),
+            "How the request ended: ok (the provider carried out the request), refused (the "
+            "provider responded with a nonzero status), unavailable (the service was not "
+            "registered), timeout (no response arrived) or failed (a transaction failed, the "
+            "off-chain data could not be stored, the response could not be read, or the requester "
+            "crashed)."),
         OrNumber(Column("code", &Row::code, "",
-            "Result code: the numeric status in the device's response, Fabric's code for a failed "
-            "transaction, DATA_NOT_STORED, RESPONSE_NOT_FOUND or CRASHED. If the column contains "
-            "only numeric statuses, the Python API reads it as numbers instead of text.")),
+            "Result code: the numeric status in the provider's response, Fabric's code for a "
+            "failed transaction, DATA_NOT_STORED, RESPONSE_NOT_FOUND or CRASHED. If the column "
+            "contains only numeric statuses, the Python API reads it as numbers instead of text.")),
     });
     // clang-format on
     return table;

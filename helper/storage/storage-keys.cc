@@ -88,8 +88,8 @@ DescribeQueue()
         Attribute("storage.queue.minInsyncReplicas", "QueueBroker", "MinInsyncReplicas"),
         Own("storage.queue.readers", Form::COUNT, "0",
             "Number of additional nodes, named reader1, reader2 …, that read all topics as one "
-            "consumer group. If a reader times out, the others take over "
-            "its partitions.").FromZero().UpTo(1000),
+            "consumer group. If a reader's session expires, the others take over its "
+            "partitions.").FromZero().UpTo(1000),
         Attribute("storage.queue.sessionTimeout", "QueueConsumer", "SessionTimeout")
             .AtLeast(Seconds(6)), // Kafka 3.9, group.min.session.timeout.ms
     };
@@ -111,7 +111,7 @@ DescribeQueue()
             {"count", "Number of records."}}},
         {"rebalanced",
             "A rebalance of a consumer group assigned topic partitions to this consumer of the "
-            "message queue. If the consumer is a device, its initial assignment produces no "
+            "message queue. The initial assignment to a device (platform.providers) produces no "
             "event.", {
             {"count", "Number of partitions."}}},
         {"records-lost",
@@ -155,14 +155,14 @@ DescribeStreaming()
         Attribute("storage.streaming.resumeBuffer", "StreamViewer", "ResumeBuffer"),
         Own("storage.streaming.watchTime", Form::TIME, "30s",
             "How long a viewer watches a video stream, measured from when the viewer receives its "
-            "access token. The viewer leaves earlier if it receives the token for its next "
-            "viewing.")
+            "access token. A viewer leaves earlier if it requests a stream again and receives the "
+            "new token.")
             .AtLeast(MilliSeconds(1)),
     };
     section.faults = {
         {"replay-token", Target::ROLES, "an application", {"after"},
             "A malicious application reads the access tokens of other viewers from the ledger, and "
-            "uses the tokens to watch those viewers' video streams.",
+            "tries to watch video streams with these tokens.",
             true},
     };
     section.events = {
@@ -171,7 +171,8 @@ DescribeStreaming()
         {"stream-ended", "The camera's stream ended.", {
             {"cause", "The reason."}}},
         {"replay-token",
-            "The application started to watch video streams with other viewers' access tokens."},
+            "The application began its attempts to watch streams with other viewers' access "
+            "tokens."},
         {"token-stolen",
             "The attacker used a viewer's access token before the viewer did. The column detail "
             "names the stream."},
@@ -187,8 +188,8 @@ StreamRow::Describe()
     using Row = StreamRow;
     // clang-format off
     static const auto table = DescribeTable("streams", ResultTable::Join::APPEND,
-        "One row for each time that a viewer requests a live video stream (a viewing). The "
-        "timestamp of a stage is empty if the viewing did not reach that stage.", {
+        "One row per viewing, which is one viewer's request for a live video stream. The timestamp "
+        "of a stage is empty if the viewing did not reach that stage.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("viewer", &Row::viewer, "", "The viewer's node."),
         Column("stream", &Row::stream, "", "Name of the stream."),
@@ -210,9 +211,10 @@ StreamRow::Describe()
             "Number of frames that were dropped between the camera and the viewer."),
         Column("bytes", &Row::bytes, "B", "Total size of the frames that the player showed."),
         Column("outcome", &Row::outcome, "",
-            "How the viewing ended: ok, denied (the viewer received no token), refused (the server "
-            "rejected the viewer or was unreachable), cut (the stream or the connection ended) or "
-            "blank (the viewer left before the first frame)."),
+            "How the viewing ended: ok (the viewer watched and left), denied (the viewer received "
+            "no token), refused (the server rejected the viewer or was unreachable), cut (the "
+            "stream or the connection ended early) or blank (the viewer left before the first "
+            "frame)."),
         Column("detail", &Row::detail, "",
             "The reason for the outcome. Empty if the outcome is ok."),
     });

@@ -58,10 +58,9 @@ AnchorRow::Describe()
     using Row = AnchorRow;
     // clang-format off
     static const auto table = DescribeTable("anchors", ResultTable::Join::APPEND,
-        "One row per reading (a publisher's message) that a subscriber should anchor, which means "
-        "to record it in a ledger transaction (see traffic.subscribers[].anchorEvery). A reading "
-        "has a row even if it never reached the subscriber. A timestamp is empty if the reading "
-        "did not reach that stage.", {
+        "One row per reading (a publisher's message) that a subscriber should record in a ledger "
+        "transaction (see traffic.subscribers[].anchorEvery). A reading has a row even if it never "
+        "reached the subscriber. A timestamp is empty if the reading did not reach that stage.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("publisher", &Row::publisher, "", "The node that published the reading."),
         Column("reading", &Row::reading, "",
@@ -71,13 +70,14 @@ AnchorRow::Describe()
             "The subscriber that should record the reading on the ledger. If no member of a shared "
             "subscription received the reading, the cell contains the subscription's topic "
             "filter."),
-        Column("sent_s", &Row::sent, "s", "When the reading was published, as in telemetry.csv."),
+        Column("sent_s", &Row::sent, "s", "When the publisher generated the reading."),
         Column("arrived_s", &Row::arrived, "s", "When the reading first reached the broker."),
         Column("forwarded_s", &Row::forwarded, "s",
             "When the broker last sent the reading to the subscriber."),
         Column("received_s", &Row::received, "s",
             "When the subscriber received the reading and began the transaction."),
-        Column("endorsed_s", &Row::endorsed, "s", "When the subscriber had the endorsements."),
+        Column("endorsed_s", &Row::endorsed, "s",
+            "When the subscriber received the endorsed transaction."),
         Column("ordered_s", &Row::ordered, "s",
             "When the subscriber's Submit call was acknowledged, as in transactions.csv."),
         Column("committed_s", &Row::committed, "s",
@@ -87,10 +87,10 @@ AnchorRow::Describe()
         Column("outcome", &Row::outcome, "",
             "What happened to the reading: ok (committed as valid), lost (in MQTT), unsubmitted "
             "(it arrived after the timeout traffic.patience had expired, so the subscriber "
-            "submitted no transaction), failed (the subscriber got an error, and no peer has the "
-            "transaction), invalid (committed as invalid), unconfirmed (committed as valid, but "
-            "the subscriber got an error) or in-flight (still pending in MQTT or at the ledger at "
-            "the end of the run)."),
+            "submitted no transaction), failed (the subscriber got an error, and no peer committed "
+            "the transaction), invalid (committed as invalid), unconfirmed (committed as valid, "
+            "but the subscriber got an error) or in-flight (still pending in MQTT or at the ledger "
+            "at the end of the run)."),
         Column("cause", &Row::cause, "",
             "For a reading that did not arrive, the cause as in balance.csv. For the outcomes failed "
             "and unconfirmed, the gRPC status. For the outcome invalid, the validation code."),

@@ -28,17 +28,16 @@ DescribeTraffic()
             "publisher that sleeps between messages (traffic.publishers[].sleep) instead connects "
             "only when it has messages to send."),
         Own("traffic.patience", Form::TIME, "300s",
-            "Inactivity timeout at the start and at the end of the run. At the start, the clients "
-            "connect within traffic.startSpread. After that, the run waits for any clients that "
-            "have not connected yet. If no further client connects for this long, publishing "
-            "starts without the missing ones. After publishing has ended, the run waits for the "
-            "remaining messages, and ends if none arrives for this long. When you choose this "
-            "timeout, allow for a client's reconnect delay, which can reach "
+            "Inactivity timeout at the start and at the end of the run. Publishing normally starts "
+            "when the clients have connected. If no further client connects for this long after "
+            "traffic.startSpread has passed, publishing starts anyway. After publishing has ended, "
+            "the run waits for the remaining messages until none has arrived for this long. Choose "
+            "a timeout that allows for a client's reconnect delay, which can reach "
             "mqtt.maxReconnectDelay.").AtLeast(MilliSeconds(1)),
         Structure("traffic.subscribers", Shape::GROUPS, "a group of nodes, or a list of them",
             "A group of subscribers, or a list of groups. The nodes are named subscriber1, "
-            "subscriber2 and so on. The key network.trunk configures the subscribers' links. "
-            "Default: one node that subscribes to all topics."),
+            "subscriber2 … The key network.trunk configures the subscribers' links. Default: one "
+            "node that subscribes to all topics."),
         Own("traffic.subscribers[].count", Form::COUNT, "1",
             "Number of nodes in the group.").UpTo(100'000),
         Structure("traffic.subscribers[].topics", Shape::TEXTS,
@@ -53,15 +52,15 @@ DescribeTraffic()
         Own("traffic.subscribers[].organization", Form::TEXT, "",
             "For subscribers that record messages on the ledger (see anchorEvery): the "
             "organization that issues their Fabric identities. The subscribers use that "
-            "organization's first channel, and use its peers as their gateways. Default: the nodes "
+            "organization's first channel, and its peers as Fabric gateways. Default: the nodes "
             "are assigned round-robin to all organizations."),
         Own("traffic.subscribers[].operation", Form::TEXT, "",
             "For subscribers that record messages on the ledger (see anchorEvery): the entry of "
             "workload.operations that they invoke for each such message. The operation's arguments "
             "can contain ${argument:publisher}, ${argument:reading} (the message's sequence "
             "number), ${argument:topic}, ${argument:payload} and ${argument:digest} (the payload's "
-            "SHA-256 in hexadecimal). Default: the digest is stored under a new key, with "
-            "CreateAsset of asset-transfer-basic or Put of key-value."),
+            "SHA-256 in hexadecimal). Default: the digest is stored under a new key, by "
+            "CreateAsset (chaincode asset-transfer-basic) or Put (chaincode key-value)."),
         Structure("traffic.publishers", Shape::GROUPS, "a group of nodes, or a list of them",
             "A group of publishers, or a list of groups. The nodes are named publisher1, "
             "publisher2 …"),
@@ -71,7 +70,7 @@ DescribeTraffic()
             "Name of the group, which is appended to the names of its nodes. For example, the "
             "nodes of a group named de are publisher1.de, publisher2.de and so on. A pattern such "
             "as publisher*.de then selects the whole group for a site, a link, a host or a fault. "
-            "The node numbers do not restart at 1 in each group."),
+            "Publishers are numbered consecutively across all groups."),
         Own("traffic.publishers[].topic", Form::TEXT, "telemetry/{node}",
             "Topic of the messages. {node} is replaced by the publisher's name."),
         Attribute("traffic.publishers[].payload", "TelemetryPublisher", "Payload").InBytes(),
@@ -84,17 +83,18 @@ DescribeTraffic()
     };
     section.events = {
         {"telemetry-lost",
-            "Messages did not reach this subscriber. The event is written at the end of a run with "
-            "outages, once for each cause of loss.", {
+            "Messages did not reach this subscriber or shared subscription. The event is written "
+            "at the end of a run with outages, once per cause of loss.", {
             {"count", "Number of messages."},
             {"cause", "The cause, as in balance.csv."}}},
         {"telemetry-heard",
             "Recovery time after an outage: how long it took until messages from all affected "
-            "publishers arrived again. The event is written at the end of the run, once for each "
-            "outage. The column node names the first of the nodes that the outage took down.", {
+            "publishers arrived again. The event is written at the end of the run, once per outage "
+            "that affected messages. The column node names the first of the nodes that the outage "
+            "took down.", {
             {"seconds",
-                "Recovery time from the end of the outage, rounded to milliseconds. Empty if some "
-                "publishers never recovered."}}},
+                "Recovery time from the end of the outage, rounded to milliseconds. Empty if an "
+                "affected publisher's messages never arrived again."}}},
     };
     // clang-format on
     section.tables = {TelemetryRow::Describe()};
@@ -117,20 +117,20 @@ TelemetryRow::Describe()
     using Row = TelemetryRow;
     // clang-format off
     static const auto table = DescribeTable("telemetry", ResultTable::Join::APPEND,
-        "One row per message and subscriber, for the publishers in the scenario's traffic section. "
-        "The three stages (to_broker_s, in_broker_s and to_subscriber_s) add up to the latency. A "
-        "stage's column is empty if the message did not complete that stage.", {
+        "Each message from traffic.publishers has one row per subscriber to its topic. The three "
+        "stages (to_broker_s, in_broker_s and to_subscriber_s) add up to the latency. A stage's "
+        "column is empty if the message did not complete that stage.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("publisher", &Row::publisher, "", "The node that published the message."),
         Column("receiver", &Row::receiver, "",
-            "The subscriber, or the filter of a shared subscription."),
+            "The subscriber's name or, for a shared subscription, the topic filter."),
         Column("topic", &Row::topic, "", "Topic of the message."),
         Column("qos", &Row::qos, "",
             "The lower of the publisher's and the subscriber's quality of service."),
         Column("bytes", &Row::bytes, "B", "Size of the payload."),
-        Column("sent_s", &Row::sent, "s", "When the message was published."),
+        Column("sent_s", &Row::sent, "s", "When the publisher generated the message."),
         Column("received_s", &Row::received, "s",
-            "When the message first arrived. Empty unless the outcome is ok."),
+            "When the subscriber first received the message. Empty unless the outcome is ok."),
         Column("latency_s", &Row::latency, "s",
             "Time from sent_s to received_s. Empty unless the outcome is ok."),
         Column("outcome", &Row::outcome, "",
@@ -145,7 +145,7 @@ TelemetryRow::Describe()
             "sends it to the subscriber. If the broker sends the message more than once, the stage "
             "ends with the last transmission. This stage includes forwarding over bridges and the "
             "time in the broker's queue for the subscriber. The stage also includes waiting for "
-            "the broker's CPU, for an offline subscriber, or for a QoS 2 PUBREL."),
+            "the broker's CPU, for an offline subscriber, or for the publisher's PUBREL (QoS 2)."),
         Column("to_subscriber_s", &Row::toSubscriber, "s",
             "Third stage of the latency: from when the broker sends the message until the "
             "subscriber's application receives it. At QoS 2, this stage includes the round trip "

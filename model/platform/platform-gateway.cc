@@ -44,9 +44,9 @@ PlatformGateway::GetTypeId()
             .AddAttribute("BatchSize",
                           "Maximum number of service requests that an MQTT gateway combines into "
                           "one batch. The gateway submits the batch to the ledger as a single "
-                          "request, and all senders get the same response. A batch contains either "
-                          "applications' requests for one service, or messages that match one rule "
-                          "of platform.gateways.topics. 1: no batching.",
+                          "request, which gets one response. A batch contains either applications' "
+                          "requests for one service, or messages that one rule of "
+                          "platform.gateways.topics forwards to a service. 1: no batching.",
                           UintegerValue(1),
                           MakeUintegerAccessor(&PlatformGateway::m_batchSize),
                           MakeUintegerChecker<uint32_t>(1, 100'000))

@@ -29,9 +29,9 @@ ServiceApplication::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<ServiceApplication>()
             .AddAttribute("ResponseTimeout",
-                          "Timeout for each attempt of a request, from the lookup of the service "
-                          "until the application has the response. Source: the sample application "
-                          "parrot in nexus-lab/iot-service-blockchain-samples.",
+                          "Timeout for each attempt of a request, from the start of the service "
+                          "lookup until the response arrives. The default is from the sample "
+                          "application parrot in nexus-lab/iot-service-blockchain-samples.",
                           TimeValue(Seconds(60)),
                           MakeTimeAccessor(&ServiceApplication::m_responseTimeout),
                           MakeTimeChecker(MilliSeconds(1)))

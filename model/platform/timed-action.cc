@@ -36,7 +36,7 @@ TimedAction::GetTypeId()
                           MakeTimeChecker(Time()))
             .AddAttribute("ActTime",
                           "Mean duration of the physical action that a request triggers, such as "
-                          "opening a lock. This time is added to computeTime, and uses no CPU.",
+                          "opening a lock. The action follows computeTime and uses no CPU.",
                           TimeValue(Time()),
                           MakeTimeAccessor(&TimedAction::m_actTime),
                           MakeTimeChecker(Time()))

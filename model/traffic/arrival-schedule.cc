@@ -39,14 +39,14 @@ ArrivalSchedule::GetTypeId()
             .AddConstructor<ArrivalSchedule>()
             .AddAttribute("Arrivals",
                           "Arrival process of the messages or requests: periodic, poisson, bursts "
-                          "or recorded.",
+                          "or recorded. A scenario can also name a plug-in.",
                           StringValue("periodic"),
                           MakeStringAccessor(&ArrivalSchedule::m_arrivals),
                           MakeStringChecker())
             .AddAttribute("Interval",
-                          "Time between two messages or requests. With poisson arrivals, this "
-                          "value is the mean time between them. With bursts, it is the time "
-                          "between them within a burst.",
+                          "Time between a node's consecutive messages or requests. With poisson "
+                          "arrivals, this value is the mean. With bursts, it applies within each "
+                          "burst.",
                           TimeValue(Seconds(10)),
                           MakeTimeAccessor(&ArrivalSchedule::m_interval),
                           MakeTimeChecker(MicroSeconds(1)))
