@@ -35,18 +35,18 @@ if TYPE_CHECKING:
 RESULTS_HEAD = """Tables and events
 =================
 
-This page lists every column of the result tables, and every event of ``events.csv``. The page `Results <results.rst>`_
-says which files a run writes, and how to read them.
+This page lists the columns of the result tables, and the events of ``events.csv``. The page `Results <results.rst>`_
+describes ``summary.csv`` and the other result files.
 
-A column's type is text, integer or real. An empty cell is a missing value. Times are relative to the start of the
-simulation. The merged tables of a sweep start with the column ``point``, and one column for each swept key.
+A column's type is text, integer or real. An empty cell is a missing value. Points in time count from the start of
+the run. The merged tables of a sweep start with the column ``point``, and one column for each swept key.
 """
 EVENTS_HEAD = """
 Events
 ------
 
 These tables list the values of the column ``event`` in `events.csv`_, grouped by scenario section. Some names, such as
-``refused``, appear in several sections. In a program, read an event's fields instead of parsing the column ``detail``.
+``refused``, appear in several sections. Scripts should read the columns under *fields* instead of parsing ``detail``.
 """
 SECTION_TITLES = {"scenario": "Faults that did not happen", "results": "Any scenario"}
 
@@ -59,7 +59,7 @@ def cell(text: str) -> str:
 def table() -> str:
     """Returns the table of all keys, one row each, as reStructuredText."""
     lines = ["Parameters", "==========", "",
-             "This table lists every key of a scenario. In Python, ``il.schema()`` returns the same information.", "",
+             "This table lists the keys of a scenario. In Python, ``il.schema()`` returns the same information.", "",
              ".. list-table::", "   :header-rows: 1", "", "   * - key", "     - default"]
     lines += ["     - type, range", "     - meaning"]
     for row in il.schema():

@@ -64,29 +64,29 @@ DescribeScenario(const std::vector<SectionDescription>& others)
     // clang-format off
     section.keys = {
         Own("name", Form::TEXT, "scenario",
-            "Name of the scenario and of its results folder. Default: the name of the scenario "
-            "file.").NotSwept(),
+            "Name of the scenario and of its results folder. Default: the scenario file's name "
+            "without its extension.").NotSwept(),
         Own("question", Form::TEXT, "",
             "The question that the scenario answers, shown first in the terminal and the report. "
             "The keys 'question', 'answer' and 'require' do not affect the simulation. A scenario "
             "does not inherit 'question' and 'answer' from a file that it includes.").NotSwept(),
         Structure("answer", Shape::NAMES, "a list of quantities such as [p95 latency, loss]",
-            "The metrics to report as the answer to the scenario's question; list the main metric "
-            "first. Use the same metric names as in a condition of 'require' or of the command "
-            "iot-ledger find, such as p95 latency. Default: latency and throughput. The default "
-            "becomes loss (the failure rate) and latency if the scenario has faults, or if at "
-            "least 1 % of the transactions in a workload round fail. The same applies if messages "
-            "are lost in a scenario with batteries, or if a device goes to sleep before it has "
-            "delivered its messages.").Optional().NotSwept(),
+            "The metrics that answer the scenario's question, with the main metric first. Metrics "
+            "have the same names as in the conditions of 'require' and iot-ledger find, such as "
+            "p95 latency. The default usually includes latency and throughput. It has loss (the "
+            "failure rate) instead of throughput if the scenario has faults, or if at least 1 % of "
+            "a workload round's transactions fail. Loss is also reported by default if messages "
+            "are lost in a scenario with batteries, or if a device goes to sleep with undelivered "
+            "messages.").Optional().NotSwept(),
         Own("require", Form::TEXT, "",
             "A condition that every run has to meet, such as p95 latency < 1s and loss < 0.1%. If "
             "a run does not meet the condition, the exit code is 1. The value none removes a "
             "condition inherited from an included file.").NotSwept(),
         Own("seed", Form::COUNT, "1", "Seed of all random number streams.").UpTo(LARGEST_SEED),
         Own("timeLimit", Form::TIME, "86400s",
-            "Simulated time at which a run ends, even if operations are still pending. The default "
-            "is one day. If the scenario's durations and timeouts add up to more than half a day, "
-            "the default limit is their sum plus one day.")
+            "Simulated time at which a run ends, even if operations are still pending. Default: "
+            "one day. If the scenario's durations, its timeouts and the latest faults[].until add "
+            "up to more than half a day, the default is that sum plus one day.")
             .AtLeast(NanoSeconds(1)),
         Own("include", Form::TEXT, "",
             "Another scenario file to use as a base. Keys in this file override those of the "
@@ -95,8 +95,8 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             "Parameter sweep: keys with lists of values. Each combination of values is one point "
             "of the sweep."),
         Own("sweep.repetitions", Form::COUNT, "1",
-            "Number of runs for each point of the sweep (each combination of values). Each run "
-            "uses different random numbers."),
+            "Number of runs for each point of the sweep (each combination of values). The runs of "
+            "a point use different random numbers."),
         Structure("faults", Shape::LIST, "a list of faults such as [{ type: crash, node: broker }]",
             "Faults to inject during a run: failures, attacks and planned changes."),
         Own("faults[].type", Form::CHOICE, "tamper-key",
@@ -108,15 +108,15 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             "the ledger's startup, when the chaincode can first be invoked."),
         Own("faults[].until", Form::TIME, "0s",
             "End time of the fault, measured from the same moment as its start time (faults[].at). "
-            "Default: the fault never ends.").Optional(),
+            "Default: the fault does not end by itself.").Optional(),
         Own("faults[].node", Form::TEXT, "leader",
-            "Affected node, or a list of nodes such as [orderer1, peer1.org2]. A list creates one "
-            "fault per entry. A wildcard pattern (peer*.org3), a role (peer) or the name of a "
-            "device group selects all matching nodes that support this type of fault. If the "
-            "wildcard pattern of a crash or stop fault matches any peers or orderers, the fault "
-            "affects only those peers and orderers. The value leader selects the leading orderer "
-            "at the time of the fault. The name of a site (see network.topology.sites) selects all "
-            "nodes at that site.")
+            "Affected node, or a list of nodes such as [orderer1, peer1.org2]. A wildcard pattern "
+            "(peer*.org3), a role (peer) or the name of a device group selects all matching nodes "
+            "that support this type of fault. If the wildcard pattern of a crash or stop fault "
+            "matches any peers or orderers, the fault affects only those peers and orderers. The "
+            "value leader selects the leading orderer at the time of the fault. The name of a site "
+            "(see network.topology.sites) selects the site's nodes or, for a degrade fault, its "
+            "links to other sites.")
             .As(Shape::NAMES),
         Own("faults[].from", Form::TEXT, "",
             "For a partition fault: the nodes on the other side of the partition from "
@@ -124,8 +124,8 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             "nodes). For a degrade fault: the sites at the other end of the degraded links "
             "(default: all other sites).").As(Shape::NAMES).Optional(),
         Own("faults[].oneWay", Form::FLAG, "false",
-            "Whether a network partition blocks only one direction. If true, only the traffic sent "
-            "by the nodes in faults[].node is dropped."),
+            "Whether a network partition blocks only one direction. If true, only the traffic from "
+            "faults[].node to the other side is dropped."),
         Own("faults[].delay", Form::TIME, "0s",
             "One-way delay that a degrade fault adds to the link, in each direction; at most 1h.")
             .Optional(),
@@ -142,8 +142,8 @@ DescribeScenario(const std::vector<SectionDescription>& others)
     {
         section.events.push_back({fault + "-missed",
                                   "The fault " + fault +
-                                      " did not take effect: the run ended before the fault was "
-                                      "due, or there was nothing for the fault to affect. The "
+                                      " did not take effect, usually because the run ended before "
+                                      "the start time, or because there was nothing to affect. The "
                                       "column detail gives the reason."});
     }
     section.isAskedFor = [](const ScenarioValue&) { return true; };

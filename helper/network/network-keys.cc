@@ -49,8 +49,8 @@ DescribeNetwork()
             .OnlyWith({{"network.topology.type", "tree"}}),
         Structure("network.topology.sites", Shape::LIST,
             "a list of sites such as [{ name: Berlin, nodes: [broker, peer*] }]",
-            "List of sites (locations such as data centers), each with a name and nodes. The list "
-            "applies if network.topology.type is sites.").OnlyWith({sites}),
+            "List of sites (locations such as data centers) for the topology type sites, each with "
+            "a name and nodes.").OnlyWith({sites}),
         Own("network.topology.sites[].name", Form::TEXT, "", "Name of the site.").Required(),
         Structure("network.topology.sites[].nodes", Shape::NODES, globs,
             "Nodes at the site, given as names, wildcard patterns or roles (such as peer). A node "
@@ -65,12 +65,12 @@ DescribeNetwork()
             "Link profile, which is a preset of link settings: wifi, wifi-power-save, 802.15.4, "
             "lte-m, nb-iot, lorawan-backhaul, a profile file, or none (a wired link). Other keys "
             "of network.link override the profile's values. The settings in network.link apply to "
-            "all nodes, including peers and orderers, except nodes on a backbone link (see "
-            "network.trunk.rate). Short form: `link: nb-iot`.")
+            "all nodes, including peers and orderers, except stations of Wi-Fi cells and nodes on "
+            "a backbone link (see network.trunk.rate). Short form: `link: nb-iot`.")
             .As(Shape::PROFILE).MayStandAlone(),
         Own("network.link.downRate", Form::RATE, "",
-            "Downlink data rate, from the switch to the node. Default: the same as "
-            "network.link.rate, unless both rates come from the link profile."),
+            "Downlink data rate, from the switch to the node. Default: network.link.rate. A link "
+            "profile's downlink rate applies only if you set neither rate nor downRate."),
         Attribute("network.link.jitter", "Radio", "Jitter").Optional(),
         Attribute("network.link.duty", "Radio", "Duty").Optional(),
         Attribute("network.link.wakeTime", "Radio", "WakeTime").Optional(),
@@ -93,9 +93,9 @@ DescribeNetwork()
             "there is no NAT."),
         Own("network.link.natAction", Form::CHOICE, "",
             "What the NAT does with a connection that has been idle for natTimeout. drop (the "
-            "default): the NAT silently discards all further packets. reject: like drop, but the "
-            "NAT answers the node's next packet with a TCP reset. reset: like reject, but the NAT "
-            "also sends a reset to both ends as soon as the timeout expires.")
+            "default): the NAT silently discards the connection's further packets. reject: like "
+            "drop, but the NAT answers the node's next packet with a TCP reset. reset: like "
+            "reject, but the NAT also sends a reset to both ends as soon as the timeout expires.")
             .WithChoices({"drop", "reject", "reset"}),
         Attribute("network.link.queue", "NetworkTopology", "LinkQueue"),
         Attribute("network.trunk.rate", "NetworkTopology", "TrunkRate"),
@@ -113,20 +113,20 @@ DescribeNetwork()
         Structure("network.links", Shape::LIST,
             "a list of links such as [{ nodes: device*, profile: wifi }]",
             "Overrides the link settings of selected nodes. Later entries override earlier ones. "
-            "An entry without a profile changes only the settings that it lists."),
+            "An entry without a profile changes only the settings that it lists; its rate applies "
+            "to both directions unless it also sets downRate."),
         Structure("network.links[].nodes", Shape::NODES, globs,
             "Nodes to which these link settings apply, given as names, wildcard patterns or roles "
-            "(such as peer). To select a group of devices from the scenario's devices section, "
-            "give the group's name.")
+            "(such as peer). You can also name a group from the scenario's devices section.")
             .Required(),
         Own("network.links[].profile", Form::TEXT, "",
             "Link profile, as in network.link.profile. For the selected nodes, the profile "
             "overrides network.link and earlier entries of network.links. The value none selects a "
             "wired link.").As(Shape::PROFILE),
         Own("network.links[].downRate", Form::RATE, "",
-            "Downlink data rate, from the switch to each of the selected nodes. Default: the same "
-            "as network.links[].rate if the entry sets that key. Otherwise, the value comes from "
-            "the entry's profile, or the nodes keep their downlink rate."),
+            "Downlink data rate, from the switch to each of the selected nodes. Default: the "
+            "entry's rate, or else its profile's downlink rate. If the entry has no rate and no "
+            "profile, the nodes keep their downlink rate."),
         Attribute("network.links[].jitter", "Radio", "Jitter").Optional(),
         Attribute("network.links[].duty", "Radio", "Duty").Optional(),
         Attribute("network.links[].wakeTime", "Radio", "WakeTime").Optional(),
@@ -146,10 +146,10 @@ DescribeNetwork()
             "What the NAT of the selected nodes does with a connection that has been idle for "
             "natTimeout, as in network.link.natAction.").WithChoices({"drop", "reject", "reset"}),
         Own("network.links[].fidelity", Form::CHOICE, "",
-            "Level of detail of the network simulation for the selected nodes; it overrides "
-            "network.fidelity. A connection is simulated packet by packet only if the nodes at "
-            "both of its ends have the value packet. Otherwise, each of its messages is simulated "
-            "as one transfer.")
+            "Overrides network.fidelity, the simulation's level of detail, for the selected nodes. "
+            "A connection is simulated packet by packet if both of its ends have the value packet, "
+            "or if one is a station of a Wi-Fi cell. On other connections, each message is one "
+            "transfer.")
             .WithChoices({"packet", "message"}),
         Own("crypto.profile", Form::TEXT, "x86-server",
             "Crypto profile of all hosts that do not set their own: the name of a bundled profile, "
@@ -175,19 +175,21 @@ DescribeNetwork()
             "own machine."),
         Own("hosts.*.scheduling", Form::CHOICE, "",
             "CPU scheduling policy. fifo: tasks run in order of arrival. fair: processes get equal "
-            "shares of the cores. The default is fifo, except in a scenario with a ledger. In such "
-            "a scenario, the default is fair for the hosts of Fabric clients, peers and orderers, "
-            "and for hosts that list their nodes in hosts.*.nodes.")
+            "shares of the cores. In a scenario with a ledger, the default is fair for the roles "
+            "client, peer and orderer, and for entries that set hosts.*.nodes. All other hosts "
+            "default to fifo.")
             .WithChoices({"fifo", "fair"}),
         Structure("hosts.*.disk", Shape::MAP, "a map",
-            "The host's disk. Only the nodes of a Fabric network use the disk.").Optional(),
+            "The host's disk, which peers, orderers, the message queue and the object store use. "
+            "This key requires a scenario with a ledger. A cost profile (fabric.costs) can change "
+            "the disk's defaults.").Optional(),
         Attribute("hosts.*.disk.syncLatency", "Disk", "SyncLatency").Optional(),
         Attribute("hosts.*.disk.syncCost", "Disk", "SyncCost").Optional(),
         Attribute("hosts.*.disk.writeBandwidth", "Disk", "WriteBandwidth").Optional(),
         Attribute("hosts.*.disk.readBandwidth", "Disk", "ReadBandwidth").Optional(),
         Structure("hosts.*.power", Shape::MAP, "a map",
-            "Power consumption of the host. These values override the power values in the host's "
-            "crypto profile (hosts.*.profile).")
+            "Power consumption of the host. These values override those in the host's crypto "
+            "profile (hosts.*.profile).")
             .Optional(),
         Own("hosts.*.power.idle", Form::TEXT, "",
             "Power that the host draws when all its cores are idle, such as 11mW. The units are "
@@ -204,16 +206,16 @@ DescribeNetwork()
             "network. Default: the value in the host's crypto profile (hosts.*.profile), or 0 if "
             "the profile has no such value."),
         Structure("hosts.*.battery", Shape::MAP, "a capacity such as 2400mAh, or a map",
-            "The host's battery. If a host has a battery, the results include its battery life. "
-            "The host's power consumption must be known, from hosts.*.profile or hosts.*.power. "
-            "The short form `battery: 2400mAh` sets only the capacity. An empty battery does not "
-            "stop the host.").Optional().OrSingle(Form::TEXT),
+            "The host's battery, whose life the results then report. The host's power consumption "
+            "must be known, from hosts.*.profile or hosts.*.power. The short form `battery: "
+            "2400mAh` sets only the capacity. An empty battery does not stop the "
+            "host.").Optional().OrSingle(Form::TEXT),
         Own("hosts.*.battery.capacity", Form::TEXT, "",
             "Nominal capacity of the battery, as a charge such as 2400mAh (units mAh and Ah) or as "
             "an energy such as 8.6Wh (units mWh, Wh, kWh, J and kJ).").MayStandAlone(),
         Own("hosts.*.battery.voltage", Form::TEXT, "",
-            "Nominal voltage of the battery, which is used to convert a capacity in mAh or Ah to "
-            "energy. Default: 3.6V, the voltage of a lithium thionyl chloride cell."),
+            "Nominal voltage of the battery, used to convert a capacity in mAh or Ah to energy. "
+            "Default: 3.6V, the voltage of a lithium thionyl chloride cell."),
         Own("hosts.*.battery.usable", Form::NUMBER, "1",
             "Share of the battery's nominal capacity that the host can use, such as 80%. Lower the "
             "share to allow for a voltage regulator's losses, for low temperatures, or for a high "
@@ -222,8 +224,8 @@ DescribeNetwork()
             "Share of the nominal capacity that the battery loses per year without any load, such "
             "as 1%."),
         Structure("hosts.*.background", Shape::MAP, "a map",
-            "Constant background load of the host. This load is added to the resource usage "
-            "reported in resources.csv, and has no effect on the simulation.").Optional(),
+            "Constant background load of the host. This load is added to the usage reported in "
+            "resources.csv, but does not slow down any node.").Optional(),
         Own("hosts.*.background.memory", Form::SIZE, "",
             "Baseline memory use of the host: the memory of its operating system, and of its "
             "software just after startup. Default: 0."),
@@ -235,18 +237,18 @@ DescribeNetwork()
     section.faults = {
         {"link-down", Target::EVERY_NODE, "a node of the scenario", {"until"},
             "The node's link drops all traffic in both directions. Neither end is notified, so "
-            "connections time out."},
+            "connections stall and may time out."},
         {"partition", Target::EVERY_NODE, "a node or a site of the scenario",
             {"until", "from", "oneWay"},
-            "The network drops all traffic between the selected nodes and the other nodes. Nodes "
-            "on the same side of the partition can still reach each other, and no node is "
-            "notified."},
+            "The network drops the traffic between the selected nodes and those in the field from "
+            "(default: all other nodes). Nodes on the same side of the partition can still reach "
+            "each other, and no node is notified."},
         {"degrade", Target::EVERY_NODE, "a node or a site of the scenario",
             {"until", "from", "delay", "loss", "maxRate"},
             "The node's link, or the links between the site and other sites, become slower or "
             "lossier. Packets keep their order."},
         {"freeze", Target::EVERY_NODE, "a node of the scenario", {"until"},
-            "The node's programs stop, as with SIGSTOP, and continue at the time given in the "
+            "The node's programs are suspended, as with SIGSTOP, and resume at the time in the "
             "field until. The programs' connections stay open, and the kernel still accepts new "
             "connections."},
     };
@@ -298,13 +300,13 @@ HandshakeRow::Describe()
             "Time from start_s until the broker completed the TLS handshake, including the TCP "
             "handshake. Empty if the handshake failed."),
         Column("rx_bytes", &Row::received, "B",
-            "Bytes of the TLS records that the broker received, including session tickets. Empty "
-            "if the handshake failed."),
+            "Bytes of the TLS records that the broker received during the handshake. Empty if the "
+            "handshake failed."),
         Column("tx_bytes", &Row::sent, "B",
             "Bytes of the TLS records that the broker sent, including session tickets. Empty if "
             "the handshake failed."),
         Column("attempts", &Row::attempts, "",
-            "Number of the client's connection attempts since its last completed handshake, or "
+            "Number of the client's connection attempts since its previous completed handshake, or "
             "since the run started."),
     });
     // clang-format on

@@ -76,8 +76,8 @@ NetworkTopology::GetTypeId()
                           MakeDoubleAccessor(&NetworkTopology::m_trunkLoss),
                           MakeDoubleChecker<double>(0, 1))
             .AddAttribute("TrunkQueue",
-                          "Queue length of a switch port that leads to a trunk, which is a "
-                          "backbone link [packets]. Packets that do not fit are dropped.",
+                          "Queue length of a switch port that leads to a trunk (a backbone link) "
+                          "[packets]. Packets that do not fit are dropped.",
                           UintegerValue(10000),
                           MakeUintegerAccessor(&NetworkTopology::m_trunkQueue),
                           MakeUintegerChecker<uint32_t>(1))

@@ -47,8 +47,8 @@ TlsProvisioning::GetTypeId()
             .AddConstructor<TlsProvisioning>()
             .AddAttribute("Certificate",
                           "Key and signature algorithm of the certificates of MQTT brokers and "
-                          "clients: ecdsa-p256, rsa-2048, or the post-quantum ml-dsa-44, ml-dsa-65 "
-                          "or ml-dsa-87. Fabric nodes always use ECDSA.",
+                          "clients. The ml-dsa algorithms are post-quantum. Fabric nodes always "
+                          "use ECDSA.",
                           StringValue("ecdsa-p256"),
                           MakeStringAccessor(&TlsProvisioning::m_certificate),
                           MakeStringChecker())

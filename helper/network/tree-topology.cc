@@ -23,8 +23,8 @@ TreeTopology::GetTypeId()
                             .SetGroupName("IotLedger")
                             .AddConstructor<TreeTopology>()
                             .AddAttribute("FanOut",
-                                          "Number of devices per access switch (for the topology "
-                                          "type tree).",
+                                          "Maximum number of nodes per access switch (for the "
+                                          "topology type tree).",
                                           UintegerValue(48),
                                           MakeUintegerAccessor(&TreeTopology::m_fanOut),
                                           MakeUintegerChecker<uint32_t>(1));

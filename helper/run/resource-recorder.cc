@@ -32,10 +32,9 @@ ResourceRecorder::GetTypeId()
                             .AddConstructor<ResourceRecorder>()
                             .AddAttribute("Interval",
                                           "Interval at which the resource usage of servers, such "
-                                          "as brokers and peers, is sampled; each sample is a row "
-                                          "of resources.csv. After 3600 samples, consecutive "
-                                          "samples in which all servers were idle are merged into "
-                                          "one row.",
+                                          "as brokers and peers, is sampled for resources.csv. "
+                                          "After 3600 samples, consecutive samples in which all "
+                                          "servers were idle share one row.",
                                           TimeValue(Seconds(1)),
                                           MakeTimeAccessor(&ResourceRecorder::m_interval),
                                           MakeTimeChecker(MilliSeconds(1)));

@@ -30,21 +30,21 @@ DescribeResults()
     section.keys = {
         Attribute("results.interval", "ResourceRecorder", "Interval"),
         Own("results.format", Form::CHOICE, "csv",
-            "File format of the result tables that combine all runs of a sweep. The format parquet "
-            "is for large tables, and needs DuckDB, pyarrow or "
+            "File format of the result tables that combine all runs of a sweep, except summary.csv "
+            "and caliper.csv. The format parquet is for large tables, and needs DuckDB, pyarrow or "
             "fastparquet.").WithChoices({"csv", "parquet"}).NotSwept(),
     };
     section.faults = {
         {"crash", Target::EVERY_NODE, "a node of the scenario", {"until"},
             "All programs on the node stop immediately, as with SIGKILL, and lose all state that "
-            "is not on disk. The programs restart at the time given in the field until."},
+            "is not on disk. If the field until is set, the programs restart at that time."},
         {"restart", Target::EVERY_NODE, "a node of the scenario", {},
             "The programs of a crashed or stopped node restart. If the node is still running, its "
             "programs crash and then restart."},
         {"stop", Target::EVERY_NODE, "a node of the scenario", {"until"},
             "All programs on the node are asked to shut down, as with SIGTERM. A program without "
-            "an orderly shutdown ends as in a crash. The programs restart at the time in the field "
-            "until, but not before all of them have exited."},
+            "an orderly shutdown ends as in a crash. If the field until is set, the programs "
+            "restart at that time, but not before all have exited."},
     };
     section.events = {
         {"crash", "The node crashed."},
@@ -53,9 +53,9 @@ DescribeResults()
             {"seconds", "Duration of the shutdown."}}},
         {"restart", "The node's programs started again."},
         {"connection-lost",
-            "The node lost a connection, or failed to establish one. Further failed attempts to "
-            "restore that connection are not counted. Only a node's first ten lost connections get "
-            "a row each; one final summary row counts the rest.", {
+            "The node lost a connection, or failed to establish one. Failed attempts to restore "
+            "that connection add no further events. Only a node's first ten lost connections get a "
+            "row each; one final summary row counts the rest.", {
             {"peer",
                 "The other end: a broker, an MQTT client, or a server as host:port. Empty in the "
                 "node's summary row."},
@@ -67,8 +67,8 @@ DescribeResults()
             "written only if the loss has its own row (the event connection-lost).", {
             {"peer", "The other end of the connection, as in the event connection-lost."}}},
         {"given-up",
-            "The simulation stopped waiting for something, because a timeout expired or a limit "
-            "was reached. The column detail says what the simulation was waiting for."},
+            "The simulation stopped waiting for something, usually because a timeout expired or a "
+            "limit was reached. The column detail says what was awaited."},
         {"log",
             "A device program, or a script that runs the simulation, logged a message. The column "
             "detail contains the text."},
@@ -89,8 +89,8 @@ ResourceRow::Describe()
     // clang-format off
     static const auto table = DescribeTable("resources", ResultTable::Join::BY_TIME,
         "One row per server (such as a broker, peer or orderer) and sampling interval "
-        "(results.interval), with the resource usage since the server's previous row. Other nodes, "
-        "such as devices, have a single row at the end of the run. After 3,600 samples, "
+        "(results.interval), with the resource usage since the server's previous row. Nodes such "
+        "as devices and publishers have a single row, at the end of the run. After 3,600 samples, "
         "consecutive samples in which all servers were idle are merged into one row. When you "
         "average rows, weight them by the column measured_s.", {
         Column("run", &Row::run, "", "Number of the run."),
@@ -111,11 +111,11 @@ ResourceRow::Describe()
         Column("disk_write_bytes", &Row::written, "B", "Bytes that the node itself wrote to disk."),
         Column("disk_read_bytes", &Row::read, "B", "Bytes that the node itself read from disk."),
         Column("memory_bytes", &Row::memory, "B",
-            "Memory in use at time_s: public keys, ledger, world state, queued messages and "
-            "connection buffers."),
+            "Memory in use at time_s, such as public keys, ledger, world state, queued messages "
+            "and connection buffers."),
         Column("process_cpu_s", &Row::process, "s",
             "CPU time that this node's processes used, excluding other nodes on the same host. "
-            "Empty if the node is not simulated as separate processes on its host."),
+            "Empty for nodes without simulated processes, such as MQTT brokers."),
         Column("idle_j", &Row::idle, "J",
             "Energy that the host consumes at its idle power. The host draws this power even while "
             "the node's software is down, for example after a crash. Time spent in deep sleep or "
@@ -127,8 +127,8 @@ ResourceRow::Describe()
         Column("radio_j", &Row::radio, "J",
             "Energy that the radio consumed, computed from the link profile. Without a link "
             "profile, the value is computed from the energy per byte in the host's crypto profile, "
-            "and excludes listening. Empty if neither profile gives the radio's energy. For a "
-            "station of a Wi-Fi cell, the value is instead computed from wifi.*.power."),
+            "and excludes listening. Empty if the profile used has no radio energy. For a station "
+            "of a Wi-Fi cell, the value is instead computed from wifi.*.power."),
         Column("energy_j", &Row::energy, "J",
             "Sum of idle_j, busy_j, radio_j, sleep_j and wake_j. Empty unless idle_j and busy_j "
             "are known."),
@@ -158,7 +158,7 @@ BatteryRow::Describe()
         "key verification.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("host", &Row::host, "",
-            "Name of the host that has the battery, as given under the scenario key hosts."),
+            "The entry of the scenario key hosts that defines the battery."),
         Column("node", &Row::node, "",
             "The node that the battery supplies, or the name of the machine if several nodes share "
             "one machine."),
@@ -175,25 +175,23 @@ BatteryRow::Describe()
             "Mean power during the measurement: the sum of idle_w, busy_w, radio_w, sleep_w, "
             "wake_w and self_discharge_w."),
         Column("idle_w", &Row::idle, "W",
-            "Part of the mean power (power_w) that is due to the host's idle power while it is "
-            "awake."),
+            "Part of the mean power (power_w) due to the host's idle power while it is awake."),
         Column("busy_w", &Row::busy, "W",
-            "Part of the mean power (power_w) that is due to busy CPU cores."),
+            "Part of the mean power (power_w) due to busy CPU cores."),
         Column("radio_w", &Row::radio, "W",
-            "Part of the mean power (power_w) that is due to the radio. Empty if no profile gives "
-            "the radio's energy."),
+            "Part of the mean power (power_w) due to the radio. Empty if no profile gives the "
+            "radio's energy."),
         Column("sleep_w", &Row::sleep, "W",
             "Part of the mean power (power_w) that the host draws in deep sleep. Empty if the host "
             "never slept."),
         Column("wake_w", &Row::wake, "W",
-            "Part of the mean power (power_w) that is due to booting from deep sleep. Empty if the "
-            "host never slept."),
+            "Part of the mean power (power_w) due to booting from deep sleep. Empty if the host "
+            "never slept."),
         Column("self_discharge_w", &Row::selfDischarge, "W",
-            "Part of the mean power (power_w) that is due to the battery's self-discharge."),
+            "Part of the mean power (power_w) due to the battery's self-discharge."),
         Column("startup_j", &Row::startup, "J",
             "Energy used before the measurement began, for example for the first connection and "
-            "during the warm-up. The battery life (life_d) does not take this energy into "
-            "account."),
+            "during the warm-up. The battery life (life_d) ignores this energy."),
         Column("begin_s", &Row::begin, "s",
             "Start of the measurement period, over which the power is averaged."),
         Column("measured_s", &Row::measured, "s",
@@ -231,16 +229,16 @@ LoadRow::Describe()
         Column("begin_s", &Row::begin, "s", "Start of the sampling interval."),
         Column("time_s", &Row::time, "s", "End of the sampling interval."),
         Column("kind", &Row::kind, "",
-            "The resource: cpu (all cores of a host, averaged), thread (a program's busiest thread "
-            "on a multicore host), disk, sending or receiving (the directions of a node's link), "
-            "trunk (one direction of a link between switches), inbox (packets that a broker has "
-            "not read yet), throttle (packets that mqtt.rateLimit delays) or outbox (QoS 1 and 2 "
-            "messages queued at a broker because a connected client's in-flight window is full). "
-            "CouchDB adds two kinds: couchdb (the share of a host's cores that CouchDB uses) and "
-            "commit (a peer's pipeline that validates and commits one block at a time). A Wi-Fi "
-            "cell adds the kind channel: the share of time in which the access point or any "
-            "station has a packet to send. For this kind, the columns role and node contain the "
-            "cell's name."),
+            "Kind of resource. Hosts have the kinds cpu (all cores, averaged), thread (a program's "
+            "busiest thread on a multicore host) and disk. Links have the kinds sending and "
+            "receiving (the directions of a node's link) and trunk (one direction of a link "
+            "between switches). MQTT brokers have the kinds inbox (packets not read yet), throttle "
+            "(packets that mqtt.rateLimit delays) and outbox (QoS 1 and 2 messages queued because "
+            "a connected client's in-flight window is full). CouchDB adds two kinds: couchdb (the "
+            "share of a host's cores that CouchDB uses) and commit (a peer's pipeline that "
+            "validates and commits one block at a time). A Wi-Fi cell adds the kind channel: the "
+            "share of time in which the access point or any station has a packet to send. For the "
+            "kind channel, the columns role and node contain the cell's name."),
         Column("role", &Row::role, "", "Role of the nodes."),
         Column("node", &Row::node, "",
             "The node of this role with the highest utilization during the sampling interval. For "

@@ -41,9 +41,9 @@ DescribeServe()
     section.keys = {
         Structure("serve.mqtt", Shape::RULES, "a list of ports such as [{ node: guest1 }]",
             "Ports through which real MQTT clients reach a simulated broker. The entries "
-            "correspond, in order, to the ports given with the option --mqtt. By default, each "
-            "port has its own simulated node (guest1, guest2 …), which represents the real clients "
-            "in the simulated network."),
+            "correspond, in order, to the ports given with the option --mqtt. Without this key, "
+            "each port has its own simulated node (guest1, guest2 …) that stands in for the real "
+            "clients."),
         Own("serve.mqtt[].node", Form::TEXT, "guest1", node),
         Own("serve.mqtt[].broker", Form::TEXT, "broker",
             "Simulated broker that real clients reach through this port. A wildcard pattern opens "
@@ -74,8 +74,8 @@ DescribeServe()
             "the ports open to real programs. With a ledger, the warm-up begins once the chaincode "
             "can be invoked."),
         Own("serve.maxLag", Form::TIME, "50ms",
-            "Maximum lag of the simulation behind wall-clock time. A greater lag causes a warning "
-            "and the event lag-exceeded.")
+            "Tolerated lag of the simulation behind wall-clock time. A greater lag causes a "
+            "warning and the event lag-exceeded.")
             .AtLeast(MicroSeconds(1)),
         Own("serve.maxConnections", Form::COUNT, "2000",
             "Maximum number of concurrent connections from real programs. Additional connections "
@@ -83,7 +83,7 @@ DescribeServe()
             .UpTo(100'000),
         Own("serve.maxMemory", Form::SIZE, "2GB",
             "Maximum growth of the simulator's memory while the ports are open. Above this limit, "
-            "the simulator aborts connections of real programs and refuses new ones."),
+            "the simulator aborts the busiest connections of real programs and refuses new ones."),
         Own("serve.maxRecording", Form::SIZE, "1GB",
             "Maximum size of the file in which the input of real programs is recorded for replay. "
             "At this size, recording stops, but the ports stay open. A later replay ends where the "
@@ -154,7 +154,7 @@ GuestRow::Describe()
         Column("protocol", &Row::protocol, "",
             "Protocol of the port: mqtt, fabric (a peer), orderer or ca."),
         Column("node", &Row::node, "",
-            "The simulated node (a guest node) that stands in for the real program."),
+            "The simulated node that stands in for the real program or real broker."),
         Column("server", &Row::server, "", "The simulated server that the real program connected "
                                            "to. The cell contains the word real if the connection "
                                            "was forwarded to a real broker."),

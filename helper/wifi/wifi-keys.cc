@@ -22,7 +22,7 @@ DescribeWifi()
     section.keys = {
         Structure("wifi", Shape::NAMED, "a map of cells by name",
             "Wi-Fi cells. The stations of a cell share one radio channel with their access point. "
-            "ns-3's Wi-Fi model simulates every frame of a cell, regardless of network.fidelity."),
+            "ns-3's Wi-Fi model simulates a cell frame by frame, regardless of network.fidelity."),
         Structure("wifi.*.nodes", Shape::NODES, globs,
             "Nodes that are stations of the cell, given as names, wildcard patterns or roles. The "
             "cell replaces these nodes' links, so network.link and network.links do not apply to "
@@ -49,8 +49,8 @@ DescribeWifi()
         Own("wifi.*.x", Form::NUMBER, "0", "The x coordinate of the access point [m]."),
         Own("wifi.*.y", Form::NUMBER, "0", "The y coordinate of the access point [m]."),
         Own("wifi.*.radius", Form::NUMBER, "10",
-            "Maximum distance between a station and the access point [m]. The radius applies only "
-            "to stations that have no entry in wifi.*.positions."),
+            "Maximum distance from the access point of the stations that have no entry in "
+            "wifi.*.positions [m]."),
         Own("wifi.*.layout", Form::CHOICE, "disc",
             "How the stations that have no entry in wifi.*.positions are placed around the access "
             "point: evenly over a disc, or on a ring. wifi.*.radius sets the radius of the disc or "
@@ -80,9 +80,8 @@ DescribeWifi()
             "Default: that of ns-3."),
         Own("wifi.*.background.stations", Form::COUNT, "0",
             "Number of additional stations that only generate background traffic, by sending "
-            "datagrams to the access point. The stations on a channel associate one after another, "
-            "and the background traffic starts after the last scheduled "
-            "association.").FromZero().UpTo(1000),
+            "datagrams to the access point. This traffic starts once every station on the channel "
+            "has had its turn to associate.").FromZero().UpTo(1000),
         Own("wifi.*.background.rate", Form::RATE, "",
             "Mean data rate that each background station offers, with Poisson arrivals. Default: "
             "the stations are saturated, which means that they always have a packet to send.")
@@ -91,8 +90,8 @@ DescribeWifi()
             "Size of a background station's IP packets.").UpTo(2296)
             .OnlyWith({{"background.stations", "0", true}}),
         Own("wifi.*.powerSave", Form::FLAG, "false",
-            "Whether the stations use power save. A station then dozes between beacons, and the "
-            "access point buffers the station's packets until the station next wakes for a "
+            "Whether the stations use power save. An idle station then dozes between beacons, and "
+            "the access point buffers the station's packets until the station next wakes for a "
             "beacon."),
         Own("wifi.*.dtim", Form::COUNT, "1",
             "DTIM period: with the value n, a station in power save wakes for every nth beacon. "

@@ -17,9 +17,9 @@ EventRow::Describe()
     using Row = EventRow;
     // clang-format off
     static const auto table = DescribeTable("events", ResultTable::Join::BY_TIME,
-        "One row per event: a fault, an attack, the detection of an attack, a lost connection, a "
-        "leader election, a wait that timed out, or a line that a device logged. The columns from "
-        "peer to cause are optional fields; each is empty if it does not apply to the event.", {
+        "One row per event, such as a fault, an attack or its detection, a lost connection, a "
+        "leader election, a timeout, or a line that a device logged. The columns from peer to "
+        "cause are optional fields; each is empty if it does not apply to the event.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("time_s", &Row::time, "s",
             "When the event happened. An event that summarizes a workload round or a run has the "

@@ -40,19 +40,17 @@ Host::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<Host>()
             .AddAttribute("Cores",
-                          "Number of CPU cores of the host. If you use the C++ API, set the number "
-                          "before the first task is submitted to the simulated CPU; it cannot be "
-                          "changed later. The maximum is Linux's limit (arch/x86/Kconfig, "
-                          "NR_CPUS).",
+                          "Number of CPU cores of the host. In the C++ API, the number cannot be "
+                          "changed once a task has been submitted to the host. The maximum is "
+                          "Linux's limit (arch/x86/Kconfig, NR_CPUS).",
                           UintegerValue(1),
                           MakeUintegerAccessor(&Host::SetCores, &Host::GetCores),
                           MakeUintegerChecker<uint32_t>(1, 8192))
             .AddAttribute(
                 "Speed",
                 "Speed of each core, relative to the machine on which the crypto profile's CPU "
-                "times were measured. At speed 2, a task takes half as long as at speed 1. If you "
-                "change the speed during a run through the C++ API, only tasks submitted afterward "
-                "are affected.",
+                "times were measured. At speed 2, a task takes half as long as at speed 1. In the "
+                "C++ API, a change of speed affects only tasks submitted afterward.",
                 DoubleValue(1.0),
                 MakeDoubleAccessor(&Host::m_speed),
                 MakeDoubleChecker<double>(1e-6, 1e6))

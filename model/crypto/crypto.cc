@@ -89,8 +89,9 @@ Crypto::GetTypeId()
             .AddConstructor<Crypto>()
             .AddAttribute("Execution",
                           "Whether the simulator actually executes cryptographic operations. real: "
-                          "OpenSSL performs the operations. modelled: keys, signatures and "
-                          "ciphertexts are replaced by placeholders of the same size.",
+                          "OpenSSL performs the operations, except with post-quantum algorithms. "
+                          "modelled: keys, signatures and ciphertexts are replaced by placeholders "
+                          "of the same size.",
                           StringValue("modelled"),
                           MakeStringAccessor(&Crypto::SetExecution, &Crypto::GetExecution),
                           MakeStringChecker());

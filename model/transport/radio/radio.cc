@@ -31,7 +31,7 @@ Radio::GetTypeId()
             .AddConstructor<Radio>()
             .AddAttribute("Jitter",
                           "Standard deviation of the link's one-way delay. Jitter does not change "
-                          "the mean delay.",
+                          "the mean delay, except when packets wait to keep their order.",
                           TimeValue(Time()),
                           MakeTimeAccessor(&Radio::m_jitter),
                           MakeTimeChecker(Time(), Hours(1)))
@@ -49,31 +49,30 @@ Radio::GetTypeId()
                           MakeTimeAccessor(&Radio::m_wakeTime),
                           MakeTimeChecker(Time(), Hours(1)))
             .AddAttribute("SleepAfter",
-                          "Idle time after which the node's radio goes to sleep. 0: the radio "
-                          "never sleeps.",
+                          "Idle time after which the node's radio goes to sleep. 0: an idle radio "
+                          "stays awake.",
                           TimeValue(Time()),
                           MakeTimeAccessor(&Radio::m_sleepAfter),
                           MakeTimeChecker(Time(), Hours(24)))
             .AddAttribute("ListenInterval",
                           "Wi-Fi power save: the interval at which a sleeping radio wakes for a "
-                          "beacon (the DTIM interval). Packets to the node wait for the next "
-                          "beacon, but packets from the node do not. 0: packets do not wait for a "
+                          "beacon (the DTIM interval). Packets to a sleeping radio wait for the "
+                          "next beacon, but packets from it do not. 0: packets do not wait for a "
                           "beacon.",
                           TimeValue(Time()),
                           MakeTimeAccessor(&Radio::m_listenInterval),
                           MakeTimeChecker(Time(), MilliSeconds(10240)))
             .AddAttribute("JoinTime",
-                          "Time that the radio needs to join the network after its board wakes "
-                          "from deep sleep, such as Wi-Fi association and DHCP.",
+                          "Time that the radio needs to join the network (such as Wi-Fi "
+                          "association and DHCP) after its board wakes from deep sleep.",
                           TimeValue(Time()),
                           MakeTimeAccessor(&Radio::m_joinTime),
                           MakeTimeChecker(Time(), Hours(1)))
             .AddAttribute("ReleaseAssistance",
                           "Release assistance indication (RAI) of NB-IoT and LTE-M. If true, the "
-                          "modem does not stay awake for the idle time in the key sleepAfter when "
-                          "the node's MQTT client expects no more data. The modem then sleeps once "
-                          "the link profile's activeTime (default: 1 s) has passed since the last "
-                          "packet.",
+                          "modem goes to sleep early when the node's MQTT client expects no more "
+                          "data. The modem then sleeps after an idle time of the link profile's "
+                          "activeTime (default: 1 s) instead of sleepAfter.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&Radio::m_hasReleaseAssistance),
                           MakeBooleanChecker())

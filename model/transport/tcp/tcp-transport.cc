@@ -99,8 +99,8 @@ TcpTransport::GetTypeId()
                           MakeTimeAccessor(&TcpTransport::m_delAckTimeout),
                           MakeTimeChecker(Time(), MilliSeconds(500))) // RFC 9293, 3.8.6.3
             .AddAttribute("InitialCwnd",
-                          "Initial congestion window of a connection, also used after an idle "
-                          "period [segments] (RFC 6928; Linux: TCP_INIT_CWND).",
+                          "Initial congestion window [segments] (RFC 6928; Linux: TCP_INIT_CWND). "
+                          "An idle connection's window shrinks back toward this size.",
                           UintegerValue(10),
                           MakeUintegerAccessor(&TcpTransport::m_initialCwnd),
                           MakeUintegerChecker<uint32_t>(1, 1000))

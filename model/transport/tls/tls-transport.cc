@@ -57,17 +57,17 @@ TlsTransport::GetTypeId()
                           MakeStringAccessor(&TlsTransport::m_group),
                           MakeStringChecker())
             .AddAttribute("ClientAuthentication",
-                          "Mutual TLS: whether servers request client certificates, and refuse "
-                          "clients that have none. With TLS, Fabric orderers always require client "
+                          "Mutual TLS: whether MQTT brokers and Fabric peers refuse clients that "
+                          "have no certificate. With TLS, Fabric orderers always require client "
                           "certificates.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&TlsTransport::m_clientAuthentication),
                           MakeBooleanChecker())
             .AddAttribute("Resumption",
                           "Whether clients resume TLS sessions with the session tickets that "
-                          "servers issue. Fabric nodes never resume sessions. libmosquitto and "
-                          "Go's TLS library resume sessions only if the application enables "
-                          "resumption.",
+                          "servers issue. Fabric nodes never resume sessions. In real deployments, "
+                          "libmosquitto and Go's TLS library resume sessions only if the "
+                          "application enables resumption.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&TlsTransport::m_resumption),
                           MakeBooleanChecker())
