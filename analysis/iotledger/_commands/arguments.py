@@ -27,7 +27,7 @@ def add_scenario(command: argparse.ArgumentParser, has_jobs: bool = True, is_opt
     """The arguments of commands that run a scenario."""
     count: dict[str, Any] = {"nargs": "?"} if is_optional else {}
     command.add_argument("scenario", metavar="SCENARIO.yaml", type=to_scenario, **count,
-                         help="a scenario file, or the name of a bundled scenario, such as quickstart")
+                         help="a scenario file, or the name of a shipped scenario, such as quickstart")
     command.add_argument("--set", metavar="KEY=VALUE", action="append", default=[], dest="settings",
                          help="override a key of the scenario, such as keyVerification.devices=50 or "
                               "traffic.publishers[1].payload=2KB")

@@ -25,16 +25,16 @@ def add_parser(commands: Commands) -> None:
                        "per Fabric transaction; scale: large simulations; python: device programs in Python, compared "
                        "with C++; chaincode: a call of a real chaincode; bft: BFT ordering, compared with Raft; "
                        "commands: whole commands, compared with a model in SimPy, which this benchmark installs; "
-                       "build: the compile time of a first run; peers: the benchmark commands, and a comparison with "
+                       "build: the compile time of a first run; peers: the benchmark 'commands', and a comparison with "
                        "the simulator SimGrid, which this benchmark installs; all (the default): every benchmark "
-                       "except commands, build and peers")
+                       "except 'commands', 'build' and 'peers'")
     bench.add_argument("--repetitions", metavar="N", type=to_count, default=3,
                        help="number of runs per measurement (default: 3)")
     bench.add_argument("--out", metavar="DIR", type=to_path, default=Path("results/bench"),
                        help="results folder (default: results/bench)")
     bench.add_argument("--baseline", metavar="DIR", type=to_path,
-                       help="Git clone of another iot-ledger release, which the benchmarks commands, build and peers "
-                       "then also measure")
+                       help="Git clone of another iot-ledger release, for the benchmarks 'commands', 'build' and "
+                            "'peers' to measure too")
     bench.set_defaults(command=execute)
 
 

@@ -21,7 +21,7 @@ def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     calibrate = commands.add_parser("calibrate",
                                     help="write a profile for scenarios: measure the CPU times of OpenSSL or of an "
-                                         "MQTT broker on this machine, or fit those of Fabric to a real network")
+                                         "MQTT broker on this machine, or fit Fabric's costs to a real network")
     calibrate.add_argument("-o", "--output", metavar="FILE", type=to_path,
                            help="profile file to write (default: profile-<host>.yaml; <broker>-<host>.yaml with "
                            "--broker; <scenario>-costs.yaml with --fabric)")
@@ -36,8 +36,8 @@ def add_parser(commands: Commands) -> None:
                         help="a scenario that describes the real network and its workload, followed by the peer logs "
                              "and the Caliper report of that workload; repeat the option for each further workload")
     fabric.add_argument("--hold-out", metavar="ROUND", action="append",
-                        help="keep this round of the Caliper report out of the fit, to measure the error on it; none "
-                             "fits all rounds (default: rounds 2, 5, 8 and so on, if there are at least three)")
+                        help="keep this round of the Caliper report out of the fit, to test the fit on it; 'none' "
+                             "keeps no round out (default: rounds 2, 5, 8 and so on, if there are at least three)")
     fabric.add_argument("--set", metavar="KEY=VALUE", action="append", default=[], dest="settings",
                         help="override a key of the scenario, such as fabric.costs=epyc-2-core-3.1")
     fabric.add_argument("--seed", metavar="N", help="override the scenario's random seed")

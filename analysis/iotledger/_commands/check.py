@@ -21,7 +21,7 @@ MOST_ROWS = 40  # of the table of nodes
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     command = commands.add_parser(
-        "check", help="report all errors and warnings of a scenario, and describe what it would simulate",
+        "check", help="report a scenario's errors and warnings, and describe what the scenario would simulate",
         epilog="This command simulates nothing, but it imports the scenario's Python plug-ins. "
                "Exit code: 0 no errors, though there may be warnings; 2 errors.")
     add_scenario(command, is_optional=True)

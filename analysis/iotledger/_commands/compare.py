@@ -20,12 +20,12 @@ def add_parser(commands: Commands) -> None:
                                   "log of a real network")
     compare.add_argument("a", metavar="A", type=to_path, help="folder of the baseline result")
     compare.add_argument("b", metavar="B", type=to_path,
-                         help="folder of the result to compare with the baseline; ratios are B / A. Or a "
-                         "measurement to compare the result A with: Caliper's report.html or table, or a Fabric "
-                         "peer's log (see doc/files.rst)")
+                         help="what to compare with A: either another result folder (ratios are then B / A), or a "
+                              "measurement in Caliper's report.html or table, or in a Fabric peer's log (see "
+                              "doc/files.rst)")
     compare.add_argument("--quantity", metavar="NAME", action="append", default=[],
                          help="show this quantity of summary.csv, or all quantities whose names end in NAME, such as "
-                         "cpu (default: the latencies, and a ledger's throughput and failures); with a measurement, a "
+                         "cpu (default: latencies, throughput, losses and success rates); with a measurement, a "
                          "quantity such as avg_latency or commit")
     compare.add_argument("--statistic", metavar="NAME", action="append", default=[],
                          help="statistic to show: mean, p50, p95, p99 or max (default: mean, and for latencies also "

@@ -20,8 +20,8 @@ from .errors import DONE, FAILED, BadInput, refuse, tell_failures, unwritable, w
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     find = commands.add_parser(
-        "find", help="search for the maximum value of a scenario key at which the results still meet a condition, and "
-                     "name the bottleneck",
+        "find", help="search for the maximum or minimum value of a scenario key at which the results meet a condition, "
+                     "and name the bottleneck",
         epilog="Exit code: 0 at least one value meets the condition; 1 no value meets it, or a run failed; 2 bad usage "
                "or bad input.")
     add_scenario(find)
@@ -45,8 +45,8 @@ def add_parser(commands: Commands) -> None:
                            "scenario")
     find.add_argument("--as-written", action="store_true",
                       help="try each value with the full scenario, changing only the searched key; by default, trial "
-                           "runs are shortened, and simulate the network at message level rather than packet level "
-                           "where that is accurate")
+                           "runs may be shortened, and may simulate the network at message level rather than packet "
+                           "level")
     find.add_argument("--out", metavar="DIR", type=to_path,
                       help="folder for limit.csv and the results of the trial runs (default: results/<scenario "
                            "name>-limit)")

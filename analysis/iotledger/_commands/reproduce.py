@@ -26,8 +26,8 @@ def add_parser(commands: Commands) -> None:
                            "IoT Service Platform using Consortium Blockchain'; validation: measurements of a real "
                            "Fabric network; tcp: Linux TCP over lossy links; storm: measurements of many clients "
                            "reconnecting at once to a real mosquitto broker, with and without countermeasures; "
-                           "fidelity: a small version of every scenario, simulated at packet level and at message "
-                           "level; all (the default): all of these")
+                           "fidelity: a small version of every shipped scenario, simulated at packet level and at "
+                           "message level; all (the default): all of these")
     reproduce.add_argument("--runs", metavar="DIR", type=to_path,
                            help="for 'reproduce validation': a folder of measurements of a real Fabric network, with a "
                            "summary.csv (default: the bundled measurements)")

@@ -27,7 +27,7 @@ def add_parser(commands: Commands) -> None:
     run = commands.add_parser(
         "run", help="run a scenario; with a parameter sweep, run every combination of values",
         epilog="Exit code: 0 success; 1 the required condition (--require, or the scenario's key 'require') is not "
-        "met, a run failed, or no operation succeeded in any run; 2 bad usage or bad input.")
+        "met, a run failed, or not a single operation succeeded; 2 bad usage or bad input.")
     add_scenario(run, is_optional=True)
     run.add_argument("--require", metavar="CONDITION", action="append", default=[],
                      help="condition that every run must meet, such as 'p95 latency < 1s and loss < 0.1%%'; overrides "
@@ -35,17 +35,17 @@ def add_parser(commands: Commands) -> None:
     add_all(run)
     add_json(run)
     run.add_argument("--cores", metavar="N", type=to_count, default=0,
-                     help="number of this machine's CPU cores that each run uses, to simulate its sites or bridged "
-                     "brokers in parallel; the results are the same for any N")
+                     help="local CPU cores per run, to simulate its sites or bridged "
+                     "brokers in parallel; results do not depend on N, but can differ slightly from those without "
+                     "--cores")
     run.add_argument("--executor", metavar="WHERE", type=_executor,
                      help="execute the runs on other machines, which must see the results folder under the same path; "
                      "WHERE is dask://HOST:PORT for a Dask cluster, or mpi if mpiexec started this command")
     run.add_argument("--out", metavar="DIR", type=to_path,
                      help="results folder (default: results/<scenario name>)")
     run.add_argument("--replace", action="store_true",
-                     help="if the results folder contains results of another scenario, delete them instead of "
-                          "reporting an error; results of the same scenario are kept, and only the missing runs are "
-                          "executed")
+                     help="delete runs with another scenario or other settings from the results folder, instead of "
+                          "reporting an error; matching runs are reused")
     run.add_argument("--keep", action="store_true",
                      help="reuse finished runs in the results folder even if another build of the simulator produced "
                      "them; by default such runs are repeated, with a warning")

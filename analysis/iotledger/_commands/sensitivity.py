@@ -20,24 +20,25 @@ from .errors import DONE, FAILED, BadInput, refuse, tell_failures, unwritable, w
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     command = commands.add_parser(
-        "sensitivity", help="vary each uncertain cost and each main setting in turn, and show which of them move the "
+        "sensitivity", help="vary each uncertain cost and each main setting in turn, and show which of them change the "
                             "scenario's answer",
         epilog="Exit code: 0 success, also if some variants were refused or failed; 1 a run of the unmodified scenario "
                "failed; 2 bad usage or bad input.")
     add_scenario(command)
     command.add_argument("--figure", metavar="FIGURE", action="append", default=[],
-                         help="the figure to study, as in the key answer, such as 'p95 latency', 'create throughput' "
-                              "or loss; repeat the option for more (default: the figures of the scenario's answer)")
+                         help="the figure to study, written as in the scenario key 'answer', such as 'p95 latency', "
+                              "'create throughput' or loss; repeat the option for more (default: the figures of the "
+                              "scenario's answer)")
     command.add_argument("--vary", metavar="KEY[=LOW,HIGH]", action="append", default=[],
-                         help="vary this key instead of the default factors: to half and double its value, or to one "
-                              "or two given values; the key can be abbreviated; repeat the option for more keys")
+                         help="vary this key instead of the default costs and settings: halve and double it, or try "
+                              "one or two given values; the key can be abbreviated; repeat the option for more keys")
     command.add_argument("--with-defaults", action="store_true",
-                         help="vary the default factors in addition to those of --vary")
+                         help="vary the default costs and settings in addition to the --vary keys")
     command.add_argument("--repetitions", metavar="N", type=to_count,
                          help="number of runs per variant (default: 3 if the runs of the unmodified scenario agree "
                               "closely, and otherwise 5, but at least the scenario's sweep.repetitions)")
     command.add_argument("--threshold", metavar="PERCENT", type=_to_share, default="5%",
-                         help="the smallest change of a figure that matters (default: 5%%)")
+                         help="the smallest relative change of a figure that counts as an effect (default: 5%%)")
     command.add_argument("--as-written", action="store_true",
                          help="keep crypto.execution: real; by default it becomes modelled, which is faster and takes "
                               "the same simulated time")

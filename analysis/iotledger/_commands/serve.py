@@ -21,9 +21,9 @@ def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     serve = commands.add_parser(
         "serve", help="run a scenario in real time, with ports for real MQTT clients and Fabric SDKs",
-        epilog="If you give neither --mqtt nor --fabric, the command opens the standard ports of the services that the "
-        "scenario contains. Ctrl-C ends the run and writes its results. Exit code: 0 success; 1 the run failed, or "
-        "does not meet the scenario's requirement; 2 bad usage or bad input.")
+        epilog="By default, the command opens the standard port for MQTT, for a Fabric peer, or both, depending on the "
+        "scenario. Ctrl-C ends the run and writes its results. Exit code: 0 success; 1 the run failed, or does not "
+        "meet the scenario's requirement; 2 bad usage or bad input.")
     add_scenario(serve, has_jobs=False)
     for protocol, server, each in (("mqtt", "broker", "entry of serve.mqtt"),
                                    ("fabric", "peers", "entry of serve.fabric"), ("orderer", "orderers", "orderer"),
@@ -34,7 +34,8 @@ def add_parser(commands: Commands) -> None:
                            f"a comma-separated list gives one port per {each}")
     serve.add_argument("--test-network", action="store_true",
                        help="use TLS and the ports of the fabric-samples test network: 7051 and 9051 for peers, 7050 "
-                       "for an orderer, 7054 and 8054 for certificate authorities; fabric.version defaults to 2.5")
+                       "for an orderer, 7054 and 8054 for certificate authorities; without BFT, fabric.version "
+                       "defaults to 2.5")
     serve.add_argument("--broker", metavar="HOST:PORT", type=_address,
                        help="connect the simulated clients to this real broker")
     serve.add_argument("--speed", metavar="FACTOR", type=_speed, default=1.0,

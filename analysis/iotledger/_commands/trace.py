@@ -24,11 +24,11 @@ def add_parser(commands: Commands) -> None:
                        help="trace the transaction, message or operation in this row of a result table, such as "
                             "transactions:17; rows are counted from 0")
     trace.add_argument("--table", metavar="NAME",
-                       help="trace the row with the highest latency in this result table, such as telemetry")
+                       help="trace the slowest successful row of this result table, such as telemetry")
     trace.add_argument("--point", metavar="N", type=to_count,
-                       help="trace the slowest transaction, message or operation of sweep point number N")
+                       help="trace the slowest successful row of sweep point N")
     trace.add_argument("--run", metavar="N", type=to_count,
-                       help="trace the slowest transaction, message or operation of repetition number N")
+                       help="trace the slowest successful row of repetition N")
     trace.add_argument("--out", metavar="DIR", type=to_path,
                        help="folder for the trace's HTML, SVG and JSON files (default: RESULTS/traces)")
     trace.set_defaults(command=execute)

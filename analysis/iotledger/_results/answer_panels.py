@@ -51,7 +51,7 @@ def _of_sweep(entry: Sequence[Figure], tables: Tables, frame: Frame) -> Section:
                                      {text: figure.values[point] for point, text in texts.items()},
                                      {text: figure.ci95.get(point, 0.0) for point, text in texts.items()}))
     heading = main.measure if len(shown) > 1 else main.label
-    heading += " (where it ended)" * bool(main.unended)
+    heading += " (pauses that ended)" * bool(main.unended)
     if len(series) > len(CURVE_COLOURS):
         heading += f" ({len(CURVE_COLOURS)} of {len(series)} series)"
     series = series[:len(CURVE_COLOURS)]

@@ -90,7 +90,8 @@ def _show_answer(answer: answers.Answer) -> Iterator[Section]:
     """The tables behind the first screen."""
     for heading, note, table in (
             ("Key figures",
-             "The value after ± gives the 95 % confidence interval." * any(own.ci95 for own in answer.figures),
+             "The value after ± is the half-width of the 95 % confidence interval."
+             * any(own.ci95 for own in answer.figures),
              answer.table if answer.figures else None),
             ("Requirement", " ".join([f"{answer.requirement}. A sweep point passes only if all its runs pass.",
                                       *map(sentence, answer_table.notes_on(answer.checks))]), answer.verdicts)):

@@ -77,6 +77,6 @@ def show(folder: Path) -> Iterator[Section]:
         if warnings := _warnings(folder):
             yield Section("Chaincode: warnings", tables=[Table(["warning"], [[own] for own in warnings], 1)])
         yield Section(TITLE, "The simulated CPU time of a chaincode call comes from the cost profile (fabric.costs), "
-                      "regardless of how much the chaincode really computes. The real (wall-clock) time of a call was "
-                      "measured on the machine that ran the simulation, and does not affect the results. If there are "
-                      "several runs, the table shows the median of each run, averaged over the runs.", tables=[table])
+                      "regardless of how much the chaincode really computes. The real times were measured on the "
+                      "machine that ran the simulation, and do not affect the results. The values of several runs are "
+                      "averaged, weighted by their numbers of calls.", tables=[table])

@@ -113,10 +113,10 @@ def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
     words, rounds = [*tables.names, "round", "key or range", "operations", "clients"], _of_rounds(tables)
     yield Section(
         "Conflicts", "A transaction has a read conflict if it reads a key, and another transaction changes that key "
-        "before the first one commits. Each failed attempt of a transaction is counted once, under the first "
-        "key or key range on which it conflicts. Counts are summed over all repetitions. If only some of a "
-        "transaction's endorsers have committed the conflicting change, their endorsements differ. A transaction with "
-        "mismatched endorsements fails with ABORTED, and is counted under other failures instead of conflicts.",
+        "before the first one commits. Each attempt that fails with a conflict is counted once, under its first "
+        "conflicting key or key range. Counts are summed over all repetitions. If only some of a transaction's "
+        "endorsers have committed the conflicting change, their endorsements differ. A transaction with mismatched "
+        "endorsements fails with ABORTED, and counts under other failures instead of conflicts.",
         tables=[*[rounds] * bool(rounds.rows),  # real programs have none
                 Table([*words, "conflicts", "changed in the same block"], rows, len(words), "By key",
                       len(rows) > MOST_OPEN)])

@@ -51,7 +51,7 @@ def over_time(tables: Tables, activity: Activity, letters: int = WHOLE_PAGE) -> 
     yield Section(
         f"{title_of(noun)} over time",
         f"{runs}The plot shows how many {noun} succeeded "
-        f"{'or failed per second' if 'failed' in ends else 'per second; none failed'}. "
+        f"{'or failed per second' if 'failed' in ends else 'per second; none failed in the runs shown'}. "
         f"{'A lost message counts at the time when it was sent. ' * ('failed' in ends and activity.are_messages)}"
         f"{'Dashed lines mark faults. ' * any(faults.values())}{tables.tell_clock()}".strip(),
         plots, [(end, ENDS[end]) for end in ends], is_wide=is_one)

@@ -73,8 +73,8 @@ class Disagreements(Subject):
             yield Section(
                 TITLE.capitalize(),
                 "Each endorser executes a proposal independently. If two endorsers read the same state and get "
-                "different results, the chaincode function is not deterministic: it may use the clock, random numbers "
-                "or a global variable. A disagreement that is caused by different block heights is not a bug in the "
+                "different results, the chaincode function is not deterministic. Typical causes are the clock, random "
+                "numbers and global variables. A disagreement caused by different block heights is not a bug in the "
                 "chaincode: one peer had already committed a change to a key that both peers read. Counts are summed "
                 "over all repetitions."
                 + f" disagreements.csv has {more:,} more {noun(more, 'cases')}." * bool(more),

@@ -18,8 +18,8 @@ if TYPE_CHECKING:
     from .tables import Tables
 
 UNITS = {"election": "s", "resume": "s", "lost": "1"}
-TITLE = ("failover: time from the stop or crash of the leading orderer, and acknowledged transactions that the leader "
-         "itself had not yet ordered")
+TITLE = ("failover: recovery time after a stop or crash of the leading orderer, and acknowledged transactions lost "
+         "before the leader ordered them")
 COLUMNS = ("until new leader", "until next commit", "lost at the leader")
 
 

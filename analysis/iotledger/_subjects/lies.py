@@ -101,6 +101,6 @@ def show(tables: Tables) -> Iterator[Section]:
     if (table := _table(tables)).rows:
         yield Section("Lies of orderers", "Each row shows the effects of one attack (lie) by compromised orderers in "
                       "the first run. A row covers all transactions that were endorsed during the attack, so it "
-                      "includes the effects of other faults at that time. A delay is the extra wait for a commit, "
-                      "compared with the longest wait before the first fault. The result 'stopped' means that the "
-                      "attack caused no fork, failure or delay.", tables=[table])
+                      "includes the effects of other faults at that time. A delay is the increase in the longest wait "
+                      "for a commit, compared with the time before the first fault. The result 'stopped' means no "
+                      "fork, no failure, and at most a doubling of that wait.", tables=[table])

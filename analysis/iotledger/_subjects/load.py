@@ -61,8 +61,8 @@ class Load(Subject):
         yield Section(
             "Bottlenecks",
             "Utilization of the busiest core, link and disk, and the longest queueing delay. Utilization is averaged "
-            "over each period of traffic, such as one workload round, and the highest average is shown. Warm-up and "
-            "pauses in the traffic are excluded. A resource with at least "
+            "over each traffic flow, such as one workload round, and the highest average is shown. Warm-up and pauses "
+            "between flows are excluded. A resource with at least "
             f"{percent(FULL)} utilization is a bottleneck. The plots show the first "
             f"run{which * (len(found) != 1)}. {tables.tell_clock()}".strip(),
             dict(_over_time(tables, labels)),

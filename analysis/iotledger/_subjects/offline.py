@@ -30,14 +30,14 @@ def notes(tables: Tables) -> Iterator[str]:
         yield (f"Connections were cut short: {text}. QoS 1 and 2 messages then wait for the next connection, and "
                "QoS 0 messages are lost.")
     if text := tell_nat(tables):
-        yield (f"Messages can be late or lost because of {text}. A shorter mqtt.keepAlive than that keeps a connection "
+        yield (f"Messages can be late or lost because of {text}. An mqtt.keepAlive below natTimeout keeps a connection "
                "open.")
     if nodes := _unreachable(tables):
         yield (f"Messages for {name_all(nodes, {})} failed. With psm: true, a sleeping modem is unreachable until it "
                "next sends.")
     if nodes := _never_connecting(tables):
         yield (f"Messages of {name_all(nodes, {})} were still waiting for a connection at the end. Is node.connect() "
-               "missing? After deep_sleep or disconnect, a publish does not complete until the program calls it.")
+               "missing? After deep_sleep or disconnect, a publish does not complete until the program reconnects.")
 
 
 def tell_timeouts(tables: Tables) -> str:

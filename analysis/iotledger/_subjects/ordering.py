@@ -62,8 +62,8 @@ class Ordering(Subject):
         """The same in the report."""
         if (table := _table(tables)).rows:
             yield Section("Ordering service under faults", "A pause is a period in which an endorsed transaction is "
-                          "waiting, but the orderers agree on no block. A transaction is lost if no peer has it at the "
-                          "end of the run. The table shows means of the runs.", tables=[table])
+                          "waiting, but the orderers agree on no block. A lost transaction was acknowledged, but no "
+                          "peer has it when the run ends. The table shows means of the runs.", tables=[table])
         yield from lies.show(tables)
 
 

@@ -44,7 +44,7 @@ def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
         yield Section(
             "Late or missing private data",
             "A peer delays the commit of a block, and of all later blocks, until it has received the block's private "
-            "data or pullRetryThreshold has passed. The peer later fetches private data that is still missing "
-            "(reconciliation). Commit delays below one second are not listed. Counts and total waits are summed over "
-            "all repetitions.",
+            "data or pullRetryThreshold has passed. By default, the peer later fetches private data that is still "
+            "missing (reconciliation). Commit delays below one second are not listed. Counts and total waits are "
+            "summed over all repetitions.",
             tables=[table])

@@ -44,8 +44,8 @@ class Requests(Activity):
     nouns, prefix, words, whom = "requests", "request", ("outcome", "code"), "application"
     good, bad, succeeded = "succeeded", "failed", "succeeded"
     title = "service requests: latency from the registry lookup to the fetched response"
-    heading, note = "Service requests", ("Latency is measured from when an application looks the service up in the "
-                                         "ledger's registry until it has fetched the response.")
+    heading, note = "Service requests", ("Latency is measured from when an application starts a request until it "
+                                         "receives the response, and includes the registry lookup.")
     work, workers = "request", ("application", "provider", "gateway")
 
     def ended(self, rows: pd.DataFrame) -> pd.Series:

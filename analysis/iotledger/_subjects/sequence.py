@@ -134,8 +134,8 @@ def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
                 chart = draw(first_exchange(messages), " ".join(["Messages", *tables.values[point.number]]))
                 yield Section(
                     "Messages", "Sequence chart of the messages from the start of the run through the first key "
-                    "verification and the data sent after it. The chart shows the first run that has few enough "
-                    "devices to be drawn. Time runs downward and is not to scale.",
+                    "verification and the data sent after it. The chart shows the first run with few enough devices to "
+                    "draw. Time runs downward and is not to scale.",
                     chart=Markup(chart))
                 return
 

@@ -29,7 +29,7 @@ RATES = (("throughput", "Throughput (TPS)"), ("sendrate", "Send Rate (TPS)"),
          ("askedrate", "Asked Rate (TPS)"))
 STEPS = 100  # of a distribution, of which there may be many
 NOUN = "transactions"
-LAST_STAGE = "The last stage ends when the client receives the commit status."
+LAST_STAGE = "Except for queries, the last stage ends when the client receives the commit status."
 OF_DEVICES = "devices"  # the round of devices that users programmed
 OF_PLATFORM = "platform"  # that of the platform's devices and applications
 OF_TRAFFIC = "traffic"  # that of the subscribers that anchor readings

@@ -66,10 +66,10 @@ class Wifi(Subject):
         if (table := _table(tables, summary)).rows:
             yield Section(
                 TITLE,
-                "Means per run. The air time is the share of the run in which at least one member of the cell "
-                "transmits. The cell is busy while at least one member has a packet to send, so a saturated cell is "
-                "always busy. Retries follow collisions and weak signals. A packet is dropped at the retry limit, or "
-                "when a queue is full. The throughput counts IP packets, including those of background stations.",
+                "Values are means of the runs. The air time is the share of the run in which at least one member of "
+                "the cell transmits. The cell is busy while at least one member has a packet to send, so a saturated "
+                "cell is always busy. Collisions and weak signals cause retries. A packet is dropped at the retry "
+                "limit, or when a queue is full. The throughput counts IP packets, including background traffic.",
                 tables=[table])
 
 
