@@ -8,74 +8,83 @@
 
 lint_packages=(clang-format clang-tidy shellcheck flake8 mypy python3-typeshed) # the last has the types of setuptools
 
-# Says what is wrong with a file, in the folder of the sources.
-lint_file() { # lint_file FILE
-    case $1 in
-    *.cc | *.h)
-        clang-format --dry-run --Werror "$1"
-        ;;
-    *.cxx)
-        # The analyzer follows fewer paths through a function than the 225,000 steps of its default.
-        clang-tidy --quiet --header-filter='\.cc$' "$1" -- -std=c++17 -I. -I"$build/include" -I"$build/proto" \
-            -Itest/support -isystem "$("$python" -c 'import sysconfig; print(sysconfig.get_path("include"))')" \
-            '-DIOT_LEDGER_TEST_DIR="test"' -Xclang -analyzer-config -Xclang max-nodes=20000 2>/dev/null
-        ;;
-    *.py)
-        "$python" -m flake8 --max-line-length=120 "$1"
-        ;;
-    *)
-        shellcheck --external-sources "$1"
-        ;;
-    esac
-}
-
-# Reading headers takes clang-tidy longer than most sources. So this writes a file that includes the sources of each
-# unity build, and one for each other source. The analyzer looks into included sources if the name has UnifiedSource.
-unify_sources() { # unify_sources FOLDER
-    local source unity
-    rm -rf -- "$1"
-    mkdir -p "$1"
-    cp .clang-tidy "$1"
-    for source in $(list_linted '*.cc'); do
-        # Only `bench peers` installs SimGrid's headers.
-        [[ $source != bench/simgrid-round.cc || -d /usr/include/simgrid ]] || continue
-        unity=$(grep -slF "$root/$source" "$build"/CMakeFiles/*/Unity/*.cxx | head -n 1) || true
-        unity=${unity:-$source}
-        echo "#include \"$source\" // NOLINT" >>"$1/UnifiedSource-$(basename -- "${unity%%.c[cx]*}").cxx"
-    done
-}
-
-# Checks the types of all sources in Python at once: for each by itself, mypy would read the whole package anew.
-lint_types() {
-    list_linted '*.py' | grep -v '^test/' | MYPYPATH=analysis xargs "$python" -m mypy --strict --ignore-missing-imports \
-        --follow-imports=silent --cache-dir=/dev/null
-}
-
 list_linted() { # list_linted PATTERN...
     git ls-files "$@" | grep -vxFf tools/not-linted.txt
 }
 
-# Prints the case of a JUnit report for a file, or for the types.
-lint_case() { # lint_case FILE [COMMAND]
-    if "${2:-lint_file}" "$1" >&2; then
-        echo "<testcase name=\"$1\"/>"
+# Reading headers takes clang-tidy longer than most sources. So this writes one file that includes the sources of
+# model/, one for helper/, bindings/ and the tests, and one for each program. Sources that are included together must
+# not give the same name. The analyzer looks into included sources if the file's name has UnifiedSource.
+unify_sources() { # unify_sources FOLDER
+    local source group
+    rm -rf -- "$1"
+    mkdir -p "$1"
+    cp .clang-tidy "$1"
+    for source in $(list_linted '*.cc'); do
+        case $source in
+        bench/simgrid-round.cc) [[ -d /usr/include/simgrid ]] || continue ;;& # only `bench peers` installs SimGrid
+        bench/* | examples/* | test/fuzz/* | utils/*) group=$(basename -- "$source" .cc) ;;
+        compatibility/*) group=helper ;;
+        *) group=${source%%/*} ;;
+        esac
+        echo "#include \"$source\" // NOLINT" >>"$1/UnifiedSource-$group.cxx"
+    done
+}
+
+# The linters, for the folder of the sources.
+lint_format() { # lint_format FILE...
+    clang-format --dry-run --Werror "$@"
+}
+
+lint_unified() { # lint_unified FILE
+    local checks=""
+    [[ $1 != */UnifiedSource-test.cxx ]] || checks="-clang-analyzer-*" # each assertion doubles the paths of a test
+    # The analyzer follows fewer paths through a function than the 225,000 steps of its default.
+    clang-tidy --quiet --header-filter='\.cc$' --checks="$checks" "$1" -- -std=c++17 -I. -I"$build/include" \
+        -I"$build/proto" -Itest/support \
+        -isystem "$("$python" -c 'import sysconfig; print(sysconfig.get_path("include"))')" \
+        '-DIOT_LEDGER_TEST_DIR="test"' -Xclang -analyzer-config -Xclang max-nodes=20000 2>/dev/null
+}
+
+lint_python() { # lint_python FILE...
+    "$python" -m flake8 --max-line-length=120 "$@"
+}
+
+lint_types() { # lint_types FILE...
+    MYPYPATH=analysis "$python" -m mypy --strict --ignore-missing-imports --follow-imports=silent \
+        --cache-dir=/dev/null "$@"
+}
+
+lint_shell() { # lint_shell FILE...
+    shellcheck --external-sources --format=gcc "$@"
+}
+
+# Runs a linter once for all files. Prints a case of a JUnit report for each file, or one that has failed.
+lint_cases() { # lint_cases LINTER FILE...
+    local findings
+    if findings=$("lint_$1" "${@:2}" 2>&1); then
+        printf "<testcase classname=\"$1\" name=\"%s\"/>\n" "${@:2}"
     else
+        printf '%s\niot-ledger: the check lint_%s fails\n' "$findings" "$1" >&2
         echo "<testcase name=\"$1\"><failure/></testcase>"
-        echo "iot-ledger: $1 fails the checks" >&2
     fi
 }
 
 test_lint() { # test_lint REPORT (without .xml)
     set_up "${lint_packages[@]}"
     build_targets iot-ledger-protos
-    unify_sources "$build/lint"
+    unify_sources build/lint
     local cases
     cases=$(
         export build python
-        export -f lint_file lint_case
-        lint_case types lint_types
-        { ls -S "$build"/lint/*.cxx && list_linted '*.cc' '*.h' '*.py' '*.sh' iot-ledger .ci/run; } |
-            xargs -d '\n' -P "$(nproc)" -I FILE bash -c 'lint_case FILE'
+        export -f lint_cases lint_format lint_unified lint_python lint_types lint_shell
+        {
+            stat --format='%s unified %n' build/lint/*.cxx | sort -rn | cut -d ' ' -f 2- # the longest first
+            list_linted '*.py' | grep -v '^test/' | xargs echo types
+            list_linted '*.py' | xargs echo python
+            list_linted '*.cc' '*.h' | xargs echo format
+            list_linted '*.sh' iot-ledger .ci/run | xargs echo shell
+        } | xargs -L 1 -P "$(nproc)" bash -c 'lint_cases "$@"' -
     )
     echo "<testsuite>$cases</testsuite>" >"$1.xml"
     [[ $cases != *"<failure/>"* ]]

@@ -22,19 +22,19 @@ namespace
 {
 
 const std::string LINK = "network.link.";
-const std::initializer_list<std::string_view> KEYS = {"rate",
-                                                      "downRate",
-                                                      "delay",
-                                                      "jitter",
-                                                      "loss",
-                                                      "duty",
-                                                      "wakeTime",
-                                                      "sleepAfter",
-                                                      "listenInterval",
-                                                      "joinTime",
-                                                      "releaseAssistance",
-                                                      "psm",
-                                                      "activeTimer"};
+const std::initializer_list<std::string_view> LINK_KEYS = {"rate",
+                                                           "downRate",
+                                                           "delay",
+                                                           "jitter",
+                                                           "loss",
+                                                           "duty",
+                                                           "wakeTime",
+                                                           "sleepAfter",
+                                                           "listenInterval",
+                                                           "joinTime",
+                                                           "releaseAssistance",
+                                                           "psm",
+                                                           "activeTimer"};
 
 using LinkProfiles = std::map<std::string, LinkProfile>; //!< by name or path
 
@@ -150,7 +150,7 @@ LinkProfile::Load(const std::string& nameOrPath)
     const bool isFile = nameOrPath.find('/') != std::string::npos;
     LinkProfile profile{isFile ? nameOrPath : "links/" + nameOrPath, file.GetDigest(), {}, {}};
     const auto link = root.Get("link");
-    link.CheckKeys(KEYS);
+    link.CheckKeys(LINK_KEYS);
     link.Get("rate");
     link.Get("delay");
     for (const auto& figure : link.GetEntries("a map"))
@@ -196,7 +196,7 @@ ForgetSweptLinkValues(const ScenarioPoint& point, ScenarioValue& printed)
         return;
     }
     auto link = *printed.FindPath("network.link");
-    for (const auto key : KEYS)
+    for (const auto key : LINK_KEYS)
     {
         if (!point.FindWritten(LINK + std::string(key)))
         {

@@ -7,6 +7,7 @@
 #include "shim-transaction.h"
 
 #include "ns3/chaincode-call.h"
+#include "ns3/written-keys.h"
 
 namespace ns3
 {
@@ -17,8 +18,6 @@ namespace
 {
 
 using ShimType = ShimMessage::Type;
-
-constexpr const char* VALIDATION_PARAMETER = "VALIDATION_PARAMETER"; //!< the only key of metadata
 
 SharedBytes
 EncodeResult(const std::string& chaincode, const ChaincodeStub::KeyValue& result)

@@ -79,7 +79,7 @@ class TrafficOutages : public testing::TestWithParam<std::string>
     }
 };
 
-using Names = std::vector<std::string>;
+using MainCauses = std::vector<std::string>;
 
 const std::string BROKER_DIES = "{ type: crash, node: broker, at: 20s, until: 50s }";
 
@@ -89,7 +89,7 @@ TEST_P(TrafficOutages, AtQosZeroAllIsLostUntilTheClientsAreBack)
 {
     auto outcome = Run(BROKER_DIES, "", "count: 2");
 
-    EXPECT_EQ(outcome.GetMainCauses(), (Names{"broker down", "publisher not connected"}));
+    EXPECT_EQ(outcome.GetMainCauses(), (MainCauses{"broker down", "publisher not connected"}));
     EXPECT_EQ(outcome.lost["broker down"], 2 * 20 * 30);
     EXPECT_NEAR(outcome.lost["publisher not connected"], 2 * 20 * 1, 8);
     ASSERT_EQ(outcome.heard.size(), 1U);
@@ -104,9 +104,9 @@ TEST_P(TrafficOutages, OnlyASavedSubscriptionKeepsWhatComesBeforeItsSubscriber)
     auto forgetful = Run(BROKER_DIES, "qos: 1", "count: 1", far);
     const auto persistent = Run(BROKER_DIES, saves, "count: 1", far);
 
-    EXPECT_EQ(forgetful.GetMainCauses(), Names{"subscriber not subscribed"});
+    EXPECT_EQ(forgetful.GetMainCauses(), MainCauses{"subscriber not subscribed"});
     EXPECT_NEAR(forgetful.lost["subscriber not subscribed"], 20 * 31.7, 20);
-    EXPECT_EQ(persistent.GetMainCauses(), Names{});
+    EXPECT_EQ(persistent.GetMainCauses(), MainCauses{});
 }
 
 TEST_P(TrafficOutages, BrokerLosesWhatItHasQueuedSinceItsLastSave)
@@ -115,7 +115,7 @@ TEST_P(TrafficOutages, BrokerLosesWhatItHasQueuedSinceItsLastSave)
                        "{ type: restart, node: broker, at: 30s }",
                        "qos: 1, persistence: true, autosaveInterval: 20s");
 
-    EXPECT_EQ(outcome.GetMainCauses(), Names{"in the crashed broker"});
+    EXPECT_EQ(outcome.GetMainCauses(), MainCauses{"in the crashed broker"});
     EXPECT_NEAR(outcome.lost["in the crashed broker"], 20 * (30 - 21), 3);
 }
 
@@ -136,7 +136,7 @@ TEST_P(TrafficOutages, CrashedSubscriberFindsWhatItsQueueHadRoomFor)
     auto atLeastOnce = Run(fault, "qos: 1");
 
     EXPECT_NEAR(atMostOnce.lost["subscriber down"], 20 * 60, 1);
-    EXPECT_EQ(atLeastOnce.GetMainCauses(), Names{"dropped by the broker"});
+    EXPECT_EQ(atLeastOnce.GetMainCauses(), MainCauses{"dropped by the broker"});
     EXPECT_NEAR(atLeastOnce.lost["dropped by the broker"], 20 * 60 - 1000, 3);
 }
 
@@ -146,7 +146,7 @@ TEST_P(TrafficOutages, OtherMembersTakeOverASharedSubscription)
                              "",
                              "count: 2, topics: [\"$share/g/#\"]");
 
-    EXPECT_EQ(outcome.GetMainCauses(), Names{});
+    EXPECT_EQ(outcome.GetMainCauses(), MainCauses{});
 }
 
 // TCP sends again 1, 2, 4 ... 128 time-outs after the first segment that the link has lost. A
@@ -177,7 +177,7 @@ TEST_P(TrafficOutages, WithoutTheFirstBrokerOnlyBridgedMessagesAreLost)
 {
     auto outcome = Run("{ type: crash, node: broker, at: 20s, until: 22s }", "bridgedBrokers: 2");
 
-    EXPECT_EQ(outcome.GetMainCauses(), (Names{"bridge not connected", "broker down"}));
+    EXPECT_EQ(outcome.GetMainCauses(), (MainCauses{"bridge not connected", "broker down"}));
     EXPECT_NEAR(outcome.lost["broker down"], 10 * 2, 1);
     EXPECT_NEAR(outcome.lost["bridge not connected"], 10 * 3, 2);
     ASSERT_EQ(outcome.heard.size(), 1U);
@@ -197,7 +197,7 @@ TEST_P(TrafficOutages, AfterABrokerThatStaysDownNobodyIsHeard)
 {
     const auto outcome = Run("{ type: crash, node: broker, at: 20s }", "qos: 1");
 
-    EXPECT_EQ(outcome.GetMainCauses(), Names{"broker down"});
+    EXPECT_EQ(outcome.GetMainCauses(), MainCauses{"broker down"});
     EXPECT_EQ(outcome.heard, std::vector<double>{-1});
 }
 
