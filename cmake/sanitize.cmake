@@ -3,12 +3,23 @@
 # SPDX-License-Identifier: GPL-2.0-only
 
 # CMAKE_BUILD_TYPE=Sanitize, with clang: AddressSanitizer, UndefinedBehaviorSanitizer, LeakSanitizer,
-# our assertions (ns-3's installed libraries have none), and what libFuzzer needs to see its way.
+# our assertions (ns-3's installed libraries have none) and logs, and what libFuzzer needs to see its way.
 # As compiling is what takes the time, one build serves the fuzzers and the tests, and checks are left out
 # whose faults AddressSanitizer finds, too.
 set(CMAKE_CXX_FLAGS_SANITIZE
-    "-O1 -g1 -fno-omit-frame-pointer -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize=null,object-size,vptr -fno-sanitize-recover=all -DNS3_ASSERT_ENABLE"
+    "-O1 -g1 -fno-omit-frame-pointer -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize=null,object-size,vptr -fno-sanitize-recover=all -DNS3_ASSERT_ENABLE -DNS3_LOG_ENABLE"
 )
+
+# Gives the options for the units of a component and level (unity.cmake). Optimising doubles the time to compile, and
+# pays only for the event loop, the hosts and the transports, in which the tests spend their time.
+function(iot_ledger_sanitize target)
+  target_compile_options(
+    ${target} PRIVATE "-fsanitize-coverage-ignorelist=${CMAKE_SOURCE_DIR}/test/fuzz/not-covered.txt"
+  )
+  if(NOT target MATCHES "^base-(hot|busy)$") # it still takes their precompiled header
+    target_compile_options(${target} PRIVATE -O0 "SHELL:-Xclang -fno-validate-pch")
+  endif()
+endfunction()
 
 # What `./iot-ledger test fuzz` needs.
 function(iot_ledger_add_fuzzers)

@@ -17,7 +17,16 @@ foreach(source IN LISTS iot_ledger_examples)
       NAME ${name}
       SOURCE_FILES ${CMAKE_CURRENT_SOURCE_DIR}/../${source}
       LIBRARIES_TO_LINK ${libraries}
+      IGNORE_PCH # ours has more in it
     )
+    if(TARGET ${name} AND PRECOMPILE_HEADERS_ENABLED AND NOT ${name}_modules)
+      if(first_example)
+        target_precompile_headers(${name} REUSE_FROM ${first_example})
+      else()
+        target_precompile_headers(${name} PRIVATE <ns3/command-line.h> <ns3/iot-ledger-module.h>)
+        set(first_example ${name})
+      endif()
+    endif()
     continue()
   endif()
 

@@ -33,14 +33,14 @@ link_tree() { # link_tree NS3 TREE
 }
 
 # Configures, if need be, and builds all.
-build_tree() { # build_tree [CMAKE_OPTION]...
+build_tree() { # build_tree COMPILER_FLAGS [CMAKE_OPTION]...
     if ! is_configured "$PWD" "$PWD/cmake-cache"; then
         rm -rf -- cmake-cache build
-        # The default profile keeps assertions and logs, which Debian's libraries lack. Light
+        # The default profile keeps assertions, which Debian's libraries lack. Light
         # optimization without debugging symbols halves the time to build ns-3.
         "$python" ns3 configure -G Ninja -d default --disable-gtk --enable-tests --enable-examples \
             --enable-modules=iot-ledger --filter-module-examples-and-tests=iot-ledger -- \
-            -DCMAKE_CXX_FLAGS_RELWITHDEBINFO="-Og -D_GLIBCXX_ASSERTIONS" "$@" \
+            -DCMAKE_CXX_FLAGS_RELWITHDEBINFO="-Og -D_GLIBCXX_ASSERTIONS $1" "${@:2}" \
             >configure.log 2>&1 || { cat configure.log && return 1; }
     fi
     echo "iot-ledger: building in the ns-3 tree (minutes the first time)" >&2
@@ -49,7 +49,7 @@ build_tree() { # build_tree [CMAKE_OPTION]...
 
 # Builds what changed, runs the suite and the examples under ns-3's test.py, then tests what its users do.
 test_contrib() { # test_contrib REPORT (without .xml) [NS3]
-    local tree ns3=${2:-} options=()
+    local tree ns3=${2:-} flags="" options=()
     if [[ -z $ns3 ]]; then
         fetch_ns3 || return 1
         ns3=$(dirname -- "$(compgen -G "$contrib/source/ns3-*/ns-3.*/test.py")") || return 1
@@ -57,6 +57,8 @@ test_contrib() { # test_contrib REPORT (without .xml) [NS3]
         options+=(-DIOT_LEDGER_CXX_STANDARD=23)
         # The other builds run all other tests with this release of ns-3.
         options+=(-DIOT_LEDGER_TESTS=test/contrib/)
+        # Both save compile time. The build with sanitizers compiles our logs.
+        flags="-UNS3_LOG_ENABLE --param=ggc-min-heapsize=600000"
     fi
     tree=$contrib/trees/${ns3//\//_}
     link_tree "$ns3" "$tree"
@@ -67,7 +69,7 @@ test_contrib() { # test_contrib REPORT (without .xml) [NS3]
     (
         cd "$tree" || exit 1
         PATH=/usr/bin:$PATH # ns-3 takes the first python3 there is
-        build_tree "${options[@]}" || exit 1
+        build_tree "$flags" "${options[@]}" || exit 1
         local status=0
         # An ns-3 that is newer than this module may deprecate what it uses.
         ! grep --after-context=5 'iot-ledger.*warning:' build.log || [[ -n ${2:-} ]] || status=1

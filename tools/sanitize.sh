@@ -13,13 +13,12 @@ export ASAN_OPTIONS=${ASAN_OPTIONS-malloc_context_size=2:quarantine_size_mb=32}
 # The last two alter messages of whole runs.
 fuzzers=(mqtt-codec mqtt-broker mqtt-client scenario file message grpc raft bft key-verification ledger)
 
-# Tests that run only without sanitizers: they take long, by repeating what shorter ones do or by sending many packets.
+# Tests that run only without sanitizers, in addition to the long_tests of tools/test.sh: they send many packets.
 # shellcheck disable=SC2034 # run_part reads it
-not_sanitized=('*Safety.*' '*/FabricOrdererSeeds.*/'{1..9} '*/TcpLossyCloseTest.*/'{0,1,3,4}
-    'TcpLossTest.AReceiversWindowMayBe*' 'TcpLossTest.AQueueMayBe*' 'Platform.ADeviceServesInTwoConsortia'
-    'Simulation.PartsOnOneMachine*' 'MixedTransport.PacketsAndMessagesWait*' 'Streaming.RunsRepeatToTheByte'
-    'LedgerRun.RacesOfTwoFor*' 'Simulation.PartsThatShareNothing*' 'Platform.StandsBesideAWorkload*'
-    'TlsRun.TimesAreTheSame*' 'Process.MakesJobsTakeTheTime*' 'FabricFailoverWorld.LostIsWhat*')
+not_sanitized=('*Safety.*' '*/FabricOrdererSeeds.*/1' '*/TcpLossyCloseTest.*/0' 'TcpLossTest.AReceiversWindowMayBe*'
+    'TcpLossTest.AQueueMayBe*' 'Platform.ADeviceServesInTwoConsortia' 'Streaming.RunsRepeatToTheByte'
+    'Platform.StandsBesideAWorkload*' 'PlatformStorage.DataInAStoreCrosses*' 'Process.MakesJobsTakeTheTime*'
+    'FabricFailoverWorld.LostIsWhat*')
 
 # shellcheck disable=SC2034 # build_targets reads the variables
 build_sanitized() { # build_sanitized TARGET...
