@@ -3,7 +3,6 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """A component of the simulator is loaded, and built, for the first scenario that needs it."""
 
-import hashlib
 import os
 import re
 import shutil
@@ -12,8 +11,6 @@ import sys
 from pathlib import Path
 
 import pytest
-
-from iotledger._store import manifest
 
 LIBRARIES = Path(__file__).resolve().parents[2] / "build" / "lib"
 READ = """
@@ -56,14 +53,6 @@ def test_a_ledger_is_built_and_loaded_when_a_scenario_has_one(tmp_path):
 def test_a_ledger_that_cannot_be_built_is_told(tmp_path):
     done = read(tmp_path, "ledger_library.DRIVER = ledger_library.DRIVER.with_name('nowhere')\n" + LEDGER)
     assert done.stderr.splitlines()[-1] == "ImportError: the ledger library could not be built"
-
-
-def test_a_library_is_known_by_its_build_id_or_else_by_its_digest(tmp_path):
-    found = []
-    for style in ("0x" + "ab" * 20, "none"):
-        subprocess.run(["g++", "-shared", f"-Wl,--build-id={style}", "-o", tmp_path / "a.so", "-lc"], check=True)
-        found.append(manifest.build_id(tmp_path / "a.so"))
-    assert found == ["ab" * 20, hashlib.sha256((tmp_path / "a.so").read_bytes()).hexdigest()]
 
 
 LOADED = """

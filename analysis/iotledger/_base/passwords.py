@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import re
 from typing import Iterator
 
 import yaml
@@ -22,7 +21,7 @@ def hide(text: str, key: str = "") -> str:
     """YAML with HIDDEN in place of each password, and otherwise as it is. @param key whose value it is, if any"""
     if is_password(key):
         return HIDDEN
-    if not re.search(rf"{KEY}\b", text):  # every resolved scenario has passwordCost
+    if KEY not in text:
         return text
     try:
         root = yaml.BaseLoader(text).get_single_node()

@@ -11,11 +11,9 @@ from __future__ import annotations
 
 import copy
 import itertools
-import marshal
 import math
 import re
 from dataclasses import dataclass, field
-from functools import lru_cache
 from typing import Any, Iterable, Iterator, Mapping, Sequence
 
 import yaml
@@ -111,13 +109,7 @@ def cells(points: Sequence[Point]) -> dict[int, dict[str, str]]:
 
 def yaml_value(text: str) -> Any:
     """What a text in YAML says. A date stays a text, as in a scenario and in JSON."""
-    return marshal.loads(_parsed(text))
-
-
-@lru_cache(maxsize=256)
-def _parsed(text: str) -> bytes:
-    """A command reads each scenario many times. As bytes, the value is safe from callers that change their copy."""
-    return marshal.dumps(yaml.load(text, _Loader))
+    return yaml.load(text, _Loader)
 
 
 def yaml_texts(text: str) -> Any:

@@ -156,11 +156,11 @@ def lows_on(means: Sequence[float], lows: Sequence[float]) -> list[float]:
     return [max(low, min(means) / 2) for low in lows] if wide(means) else list(lows)
 
 
-def rows_of(summary: pd.DataFrame, quantities: Iterable[str] | None = None) -> list[Row]:
-    """The rows of some quantities, or of all."""
-    places = slice(None) if quantities is None else np.flatnonzero(summary["quantity"].isin(quantities))
-    names = list(summary.columns)
-    return [dict(zip(names, cells)) for cells in zip(*(summary[name].to_numpy()[places].tolist() for name in names))]
+def rows_of(summary: pd.DataFrame, quantities: Iterable[str]) -> list[Row]:
+    """The rows of some quantities."""
+    places = np.flatnonzero(summary["quantity"].isin(quantities))
+    return [dict(zip(summary.columns, cells))
+            for cells in zip(*(column.to_numpy()[places].tolist() for _, column in summary.items()))]
 
 
 def curves(summary: pd.DataFrame, frame: Frame, quantity: str) -> list[Curve]:

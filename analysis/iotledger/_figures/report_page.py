@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import json
-import os
 from dataclasses import dataclass
 from functools import lru_cache
 from pathlib import Path
@@ -15,11 +14,9 @@ from typing import Any, Mapping, NamedTuple, Sequence
 from markupsafe import Markup
 
 from .._base import passwords
-from .._base.places import DATA
 from .._base.text import noun
 
 PLOTLY = Path(__file__).with_name("plotly") / "plotly-basic.min.js"
-BUILT = DATA / "build" / "python"  # keeps the compiled templates; an installation has no such folder
 MAX_ROWS = 2000  # of the table of all quantities; the rest is in summary.csv
 
 
@@ -115,15 +112,11 @@ def render(state: str = "", opening: Opening | None = None, cards: Sequence[Card
 
 @lru_cache(maxsize=1)
 def _template() -> Any:
-    # The terminal's answer does not wait for this import.
-    from jinja2 import Environment, FileSystemBytecodeCache, FileSystemLoader, StrictUndefined
+    from jinja2 import Environment, FileSystemLoader, StrictUndefined  # the terminal does not wait for it
 
-    # Jinja notices a changed template, but not changed options: the cache's name has the time of this file.
-    cache = FileSystemBytecodeCache(str(BUILT), f"template-{os.stat(__file__).st_mtime_ns}-%s.cache")
     environment = Environment(
         loader=FileSystemLoader(Path(__file__).with_name("templates")), autoescape=True,
-        undefined=StrictUndefined, trim_blocks=True, lstrip_blocks=True,
-        bytecode_cache=cache if os.access(BUILT, os.W_OK) else None)
+        undefined=StrictUndefined, trim_blocks=True, lstrip_blocks=True)
     environment.filters["script"] = _in_script
     return environment.get_template("report.html")
 

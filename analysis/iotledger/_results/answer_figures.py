@@ -16,7 +16,7 @@ import pandas as pd
 
 from .._base.described import EVENTS
 from .._base.quantities import half_width, mean_of, pooled_half_width
-from .._figures.figures import PART_NAMES, parts_in, rows_of
+from .._figures.figures import PART_NAMES, parts_in
 from .._subjects import balance, failures, load
 from .._subjects.operations import CAUGHT, MISSED
 from .._subjects.outcomes import Activity
@@ -119,7 +119,7 @@ class Reader:
     def __init__(self, runs: Runs, summary: pd.DataFrame):
         self._runs, self._tables, self._summary = runs, runs.tables, summary
         self._rows: dict[str, dict[int, dict[str, Any]]] = {}  # by quantity and point
-        for row in rows_of(summary):
+        for row in summary.to_dict("records"):
             self._rows.setdefault(row["quantity"], {})[int(row["point"])] = row
         self.has_repetitions = bool(summary["ci95"].notna().any())
 
@@ -239,7 +239,11 @@ class Reader:
         else:
             ends = self._tables.whole(activity.name).ends
             ends = ends[ends[activity.group] == flow.group] if activity.group else ends
-            pairs = _failure_rates(ends)
+            counts = ends.assign(bad=ends["count"].where(~ends["is_good"], 0)).groupby(["point", "run"])[
+                ["count", "bad"]].sum()
+            pairs = {int(point): (own["bad"].sum() / own["count"].sum(),
+                                  pooled_half_width(list(zip(own["count"], own["bad"]))))
+                     for point, own in counts.groupby("point")}
         if quantity == "success":
             label = "delivery rate" if activity.are_messages else "success rate"
             pairs = {point: (1 - value, half) for point, (value, half) in pairs.items()}
@@ -365,16 +369,6 @@ class Reader:
             not row["min"]) for point, row in self._rows[conditions.HALTED].items() if row["max"]}
         return replace(pause, values={point: own for point, own in pause.values.items() if point not in unended},
                        ci95={point: own for point, own in pause.ci95.items() if point not in unended}, unended=unended)
-
-
-def _failure_rates(ends: pd.DataFrame) -> dict[int, tuple[float, float]]:
-    """The share that failed at each point, and half its confidence interval. @param ends as `Whole` has them"""
-    runs: dict[int, dict[int, tuple[int, int]]] = {}  # by point and run: how many ended, and how many failed
-    for point, run, count, is_good in zip(*(ends[name].tolist() for name in ("point", "run", "count", "is_good"))):
-        ended, failed = runs.setdefault(int(point), {}).get(run, (0, 0))
-        runs[int(point)][run] = ended + count, failed + count * (not is_good)
-    return {point: (sum(failed for _, failed in own.values()) / sum(ended for ended, _ in own.values()),
-                    pooled_half_width(list(own.values()))) for point, own in sorted(runs.items())}
 
 
 def _split(pairs: Mapping[int, tuple[float, float]]) -> tuple[dict[int, float], dict[int, float]]:

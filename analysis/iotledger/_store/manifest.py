@@ -38,7 +38,6 @@ FIRST_FILES = ("scenario.yaml", "operations.csv", "transactions.csv", "blocks.cs
 SUCCESSOR = "successor"  # in the entry of a file that is being replaced: the entry of the file that takes its place
 LEDGER_LIBRARY = "libns3-iot-ledger-fabric.so"
 WIFI_LIBRARY = "libns3-iot-ledger-wifi.so"
-BUILD_ID = re.compile(rb"\x04\0{3}\x14\0{3}\x03\0{3}GNU\0(.{20})", re.DOTALL)  # ELF's note NT_GNU_BUILD_ID, as SHA-1
 _PLUG_IN = r'"[^"\n$]*:[A-Za-z_][\w.-]*"'  # MODULE:NAME
 _CODE_KEY = "|".join({key.rpartition(".")[2] for key in CODE_KEYS} | {"type"})  # the last is a rate controller's
 # The components that are loaded on first use: what a resolved scenario has if it may need one, and which further
@@ -86,15 +85,8 @@ def program_digest(has_ledger: bool, has_cells: bool = False, others: frozenset[
     digest = hashlib.sha256()
     components = others | {name for name, counts in (("ledger", has_ledger), ("wifi", has_cells)) if counts}
     for path in (Path(binary).resolve(), *_libraries(components)):
-        digest.update(build_id(path).encode())
+        digest.update(file_digest(path).encode())
     return digest.hexdigest()
-
-
-def build_id(library: Path) -> str:
-    """The digest that the linker has stored at the start of a library, or else that of the whole file."""
-    with open(library, "rb") as file:
-        note = BUILD_ID.search(file.read(4096))
-    return note[1].hex() if note else file_digest(library)
 
 
 def _libraries(components: frozenset[str]) -> list[Path]:

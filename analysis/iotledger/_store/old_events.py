@@ -30,11 +30,9 @@ def with_fields(events: pd.DataFrame) -> pd.DataFrame:
 
     @param events with `point`, `run` and all fields: empty texts, and no numbers
     """
-    events = events.astype(dict.fromkeys(NUMBERS, float))
-    if not events["event"].isin(SENTENCES).any():
-        return events
     has_any = (events[list(TEXTS)] != "").any(axis=1) | events[list(NUMBERS)].notna().any(axis=1)
     old = events[~has_any.groupby([events["point"], events["run"]]).transform("any").astype(bool)]
+    events = events.astype(dict.fromkeys(NUMBERS, float))
     for event, own in old[old["event"].isin(SENTENCES)].groupby("event"):
         for field, values in own["detail"].str.extract(f"(?s)^{SENTENCES[event]}").items():
             events.loc[own.index, field] = values.astype(float) if field in NUMBERS else values.fillna("")

@@ -14,7 +14,7 @@ import pandas as pd
 from .._base.described import TABLES
 from .._base.quantities import Quantity
 from .._base.text import human, rounded, scale_for
-from .._figures.figures import rows_of, spoken
+from .._figures.figures import spoken
 from .._figures.report_page import Card, Section
 
 if TYPE_CHECKING:
@@ -101,7 +101,7 @@ def roles_of(nodes: pd.Series[str]) -> pd.Series[str]:
 
 def by_quantity(summary: pd.DataFrame) -> dict[tuple[int, str], dict[str, Any]]:
     """The rows of a summary by point and quantity."""
-    return {(row["point"], row["quantity"]): row for row in rows_of(summary)}
+    return {(row["point"], row["quantity"]): row for row in summary.to_dict("records")}
 
 
 def latency_head(has_interval: bool) -> list[str]:

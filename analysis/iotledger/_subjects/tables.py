@@ -110,7 +110,7 @@ class Tables:
         """Those whose tables are there, in the order of the report."""
         return [subject for subject in SUBJECTS if subject.name in self]
 
-    @cached_property
+    @property
     def activities(self) -> list[Activity]:
         """Those of them whose rows begin and end."""
         return [subject for subject in self.subjects if isinstance(subject, Activity)]
