@@ -68,12 +68,10 @@ def file_digest(path: str | Path) -> str:
 
 
 @lru_cache(maxsize=None)
-def program_digest(has_ledger: bool, has_cells: bool = False, others: frozenset[str] = frozenset()) -> str:
+def program_digest(components: frozenset[str]) -> str:
     """SHA-256 over the compiled parts of the program that decide the outcome of a run.
 
-    @param has_ledger whether the run has one: otherwise the library of ledgers does not count
-    @param has_cells likewise, for Wi-Fi
-    @param others further components that count
+    @param components those that the run may need; the libraries of others do not count
     """
     try:
         from .. import _core
@@ -83,7 +81,6 @@ def program_digest(has_ledger: bool, has_cells: bool = False, others: frozenset[
     if not binary:
         return str(getattr(_core, "__version__", "none"))
     digest = hashlib.sha256()
-    components = others | {name for name, counts in (("ledger", has_ledger), ("wifi", has_cells)) if counts}
     for path in (Path(binary).resolve(), *_libraries(components)):
         digest.update(file_digest(path).encode())
     return digest.hexdigest()
@@ -116,8 +113,7 @@ def components_of(scenario_yaml: str) -> frozenset[str]:
 
 
 def _program_of(scenario_yaml: str) -> str:
-    components = components_of(scenario_yaml)
-    return program_digest("ledger" in components, "wifi" in components, components)
+    return program_digest(components_of(scenario_yaml))
 
 
 def versions(scenario_yaml: str) -> dict[str, str]:
