@@ -4,9 +4,11 @@
 """A large result of a single run stores its tables once: those in the run's folder are links to the merged ones."""
 
 import errno
+import hashlib
 import itertools
 import os
 import shutil
+import threading
 
 import iotledger as il
 import pandas as pd
@@ -135,3 +137,34 @@ def test_a_new_run_is_read_for_its_checksums_again_only_if_it_has_changed(tmp_pa
     os.utime(table, (table.stat().st_mtime + 1,) * 2)
     with pytest.raises(manifest.ResultError, match="run1/publishes.csv: expected the"):
         publish(tmp_path)
+
+
+def test_merged_tables_get_their_checksums_while_the_report_is_made(tmp_path, monkeypatch):
+    write_run(tmp_path / RUN, **ROWS)
+    secure, is_secured = manifest.secure, threading.Event()
+
+    def secure_and_tell(path):
+        found = secure(path)
+        if path.name == "publishes.csv":
+            assert not is_secured.is_set(), "it was read twice"
+            is_secured.set()
+        return found
+
+    monkeypatch.setattr(manifest, "secure", secure_and_tell)
+    monkeypatch.setattr(report, "build", lambda *_: is_secured.wait(60) or pytest.fail("it waits for the report"))
+    merged = publish(tmp_path)["publishes.csv"]
+    assert manifest.load(tmp_path)["files"]["publishes.csv"]["sha256"] == hashlib.sha256(merged).hexdigest()
+
+
+def test_a_table_that_does_not_reach_the_disk_leaves_no_manifest(tmp_path, monkeypatch, no_report):
+    write_run(tmp_path / RUN, **ROWS)
+    errors = [OSError(errno.EIO, "lost")]  # the kernel reports it only once
+
+    def sync(_handle):
+        if errors:
+            raise errors.pop()
+
+    monkeypatch.setattr(os, "fsync", sync)
+    with pytest.raises(OSError, match="lost"):
+        publish(tmp_path)
+    assert not (tmp_path / manifest.NAME).exists()

@@ -106,12 +106,13 @@ def render(state: str = "", opening: Opening | None = None, cards: Sequence[Card
            leading: Sequence[Section] = (), **page: Any) -> str:
     """The page as HTML. @param state of a sweep that has not ended @param leading sections before all chapters"""
     page["scenario"] = passwords.hide(page.get("scenario", ""))
-    return _template().render(plotly=Markup(plotly()), state=state, opening=opening, cards=cards, leading=leading,
+    return template().render(plotly=Markup(plotly()), state=state, opening=opening, cards=cards, leading=leading,
                               **page)
 
 
 @lru_cache(maxsize=1)
-def _template() -> Any:
+def template() -> Any:
+    """The compiled template of the page."""
     from jinja2 import Environment, FileSystemLoader, StrictUndefined  # the terminal does not wait for it
 
     environment = Environment(

@@ -13,7 +13,9 @@ import csv
 import io
 import os
 import tempfile
+import threading
 import warnings
+from concurrent.futures import Future
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, BinaryIO, Callable, Mapping, Sequence
 
@@ -74,6 +76,7 @@ def _publish(out: Path, runs: Sequence[tuple[Point, Path]], repetitions: int, sc
     points = list({point.number: point for point, _ in runs}.values())
     manifests = [_checked(folder, are_checked) for _, folder in runs]
     merge_tables(out, runs)
+    secured = _secure_meanwhile(out, [] if to_parquet else [name for name in TABLES if (out / name).is_file()])
     tables = report.build(out, points, repetitions, scenario_yaml, state, answer)
     if to_parquet:  # now that the report has read them
         from .._store import columns, parquet
@@ -84,8 +87,22 @@ def _publish(out: Path, runs: Sequence[tuple[Point, Path]], repetitions: int, sc
                 parquet.convert(out / name, texts)
     made = [name for name in ("scenario.yaml", *TABLES, *DERIVED) if (out / name).is_file()]
     facts = manifest.of_sweep(scenario_yaml, points, repetitions, manifests)
-    manifest.write(out, {**facts, UNFINISHED: state} if state else facts, made)
+    manifest.write(out, {**facts, UNFINISHED: state} if state else facts, made, secured.result())
     return tables
+
+
+def _secure_meanwhile(out: Path, names: Sequence[str]) -> Future[dict[str, Any]]:
+    """Has another thread call `manifest.secure` for some files. Unlike an executor's, it does not delay Ctrl-C."""
+    secured: Future[dict[str, Any]] = Future()
+
+    def secure() -> None:
+        try:
+            secured.set_result({name: manifest.secure(out / name) for name in names})
+        except Exception as error:
+            secured.set_exception(error)
+
+    threading.Thread(target=secure, daemon=True).start()
+    return secured
 
 
 def wants_parquet(scenario_yaml: str) -> bool:

@@ -46,6 +46,13 @@ def build(out: Path, points: Sequence[Point], repetitions: int, scenario_yaml: s
     return tables
 
 
+def load_libraries() -> None:
+    """Loads in advance what `build` would load after it has given the answer."""
+    from .._figures import plots  # noqa: F401
+
+    report_page.template()
+
+
 def page(tables: Tables, numbers: pd.DataFrame, repetitions: int, scenario_yaml: str) -> dict[str, Any]:
     """What the template shows. @param numbers the summary"""
     scenario = yaml_value(scenario_yaml) or {}

@@ -352,7 +352,9 @@ def _run_all(tasks: Sequence[Task], costs: Mapping[Task, float], jobs: int, exec
 def _load_report() -> None:
     """Has another thread load what sums the runs up, once: it takes half a second, which the last runs hide."""
     def load() -> None:
-        from .._results import answer, report  # noqa: F401
+        from .._results import report
+
+        report.load_libraries()
 
     threading.Thread(target=load).start()
 

@@ -255,13 +255,15 @@ def files_in(folder: str | Path) -> list[str]:
             if path.is_file()]
 
 
-def write(folder: str | Path, facts: Mapping[str, Any], names: Iterable[str]) -> None:
+def write(folder: str | Path, facts: Mapping[str, Any], names: Iterable[str],
+          secured: Mapping[str, Mapping[str, Any]] | None = None) -> None:
     """Writes a manifest, whole or not at all, when the files it lists are on disk.
 
     @param names of the result's files, relative to the folder
+    @param secured what `secure` has already returned for some of them
     """
     folder = Path(folder)
-    files = {name: _secure(folder / name) for name in names}
+    files = {name: (secured or {}).get(name) or secure(folder / name) for name in names}
     for place in {place for name in files for place in PurePath(name).parents}:
         _sync(folder / place)
     _store(folder, {**facts, "format": FORMAT, "files": files})
@@ -313,7 +315,7 @@ def link(source: Path, target: Path) -> bool:
     return True
 
 
-def _secure(path: Path) -> dict[str, Any]:
+def secure(path: Path) -> dict[str, Any]:
     """Has a file on disk. @return what the manifest says of it"""
     with open(path, "rb") as file:
         digest = hashlib.file_digest(file, "sha256").hexdigest()
