@@ -73,6 +73,15 @@ def test_a_server_that_cannot_start_says_why(start, tmp_path):
     assert "PYTHONHASHSEED" in (tmp_path / "log").read_text()
 
 
+def test_the_server_loads_nothing_that_only_the_command_needs():
+    program = """
+import sys
+from iotledger._runs import partitions, worker
+print(sorted({"yaml", "dataclasses", "logging", "statistics"} & sys.modules.keys()))
+"""
+    assert subprocess.check_output([sys.executable, "-c", program], env=ENVIRONMENT, text=True) == "[]\n"
+
+
 def test_a_command_starts_one_interpreter_for_all_runs_and_loads_no_slow_library(tmp_path):
     program = """
 import sys

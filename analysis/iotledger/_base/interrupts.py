@@ -82,6 +82,11 @@ def held_back() -> Iterator[Callable[[], None]]:
     let_through()
 
 
+def how_ended(code: int) -> str:
+    """What a process's return code means."""
+    return f"ended by {signal.Signals(-code).name}" if code < 0 else f"exit code {code}"
+
+
 def end_with_parent() -> None:
     """Has Linux end this process when the one that started it dies, so that it is no orphan."""
     import ctypes

@@ -19,7 +19,8 @@ from rich.table import Table
 
 from .._base.places import DATA
 from .._base.progress import for_stream
-from .._runs.workers import how_ended, tuned_environment
+from .._base.interrupts import how_ended
+from .._runs.workers import tuned_environment
 
 PROGRAMS = DATA / "build" / "bench"
 Turn = TypeVar("Turn")

@@ -19,11 +19,13 @@ import os
 import select
 import signal
 import socket
-import subprocess
 import threading
-from typing import Callable, Hashable, Iterator, Mapping, Sequence
+from typing import TYPE_CHECKING, Callable, Hashable, Iterator, Mapping, Sequence
 
 from .._base.interrupts import end_with_parent
+
+if TYPE_CHECKING:
+    import subprocess
 
 MOST_FILES = 8  # descriptors per request
 
@@ -33,6 +35,8 @@ class Server:
 
     def __init__(self, command: Sequence[str], environment: Mapping[str, str], directory: str, log: int):
         """@param command a program that calls `serve` @param log gets what it prints before its first child"""
+        import subprocess  # the server does not need it
+
         self._socket, theirs = socket.socketpair()
         with theirs:
             self.process = subprocess.Popen(command, env=environment, cwd=directory, stdin=theirs.fileno(), stdout=log,

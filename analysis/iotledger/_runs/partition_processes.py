@@ -17,10 +17,8 @@ from pathlib import Path
 from typing import Any, Mapping, NamedTuple, NoReturn
 
 from .. import _core
-from .._base.interrupts import end_with_parent
+from .._base.interrupts import end_with_parent, how_ended
 from .._store import manifest
-from .executors import default_jobs
-from .workers import how_ended
 
 
 class Step(NamedTuple):
@@ -59,7 +57,7 @@ class Processes:
         self._steps: dict[int, deque[Step]] = {partition: deque() for partition in folders}  # not collected yet
         self._statistics: dict[int, dict[str, Any]] = {}
         self._poll = select.poll()
-        task = _Task(scenario, run, self.board, reports_steps, cores < default_jobs(), os.getpid())
+        task = _Task(scenario, run, self.board, reports_steps, cores < len(os.sched_getaffinity(0)), os.getpid())
         for partition, folder in folders.items():
             self._pipes[partition], own = Pipe(duplex=False)
             if not (process := os.fork()):  # they share the scenario, and need not read it again

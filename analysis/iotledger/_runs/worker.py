@@ -24,8 +24,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any, Callable, Mapping
 
-from .._base.points import yaml_value
-from .._store import manifest, profile_facts
+from .._store import manifest
 from . import fork_server
 
 REPORT_SECONDS = 0.5  # between two reports to the sweep
@@ -77,7 +76,8 @@ def _run_point_of(task: Mapping[str, Any]) -> RunPoint:
 
 def execute(task: Mapping[str, Any]) -> None:
     """Runs one task: `scenario` (file), `run`, `out` (folder), `digest`, `runPoint`, `traces`,
-    `warnings`, `written`, `origins`, `parcel` if it has parts in Python, and `cores` and `rank` if it is cut."""
+    `warnings`, `written`, `origins`, `known` as `manifest.of_run` has it, `parcel` if it has parts in Python, and
+    `cores` and `rank` if it is cut."""
     began = manifest.clocks()
     parcel = task.get("parcel")
     run = _run_point_of(task)
@@ -101,7 +101,7 @@ def execute(task: Mapping[str, Any]) -> None:
         return  # the first rank writes the manifest
     facts = manifest.of_run(text, task["run"], statistics, began, task["digest"], task["traces"],
                             warnings, task["written"], dict(task.get("origins", ())),
-                            Path(task["scenario"]).parent)
+                            Path(task["scenario"]).parent, task["known"])
     manifest.write(task["out"], facts, manifest.files_in(task["out"]))
 
 
@@ -134,7 +134,6 @@ def _prepare(request: bytes) -> None:
         _run_point_of(task)
         text = Path(task["scenario"]).read_text(encoding="utf-8")
         manifest.versions(text)
-        profile_facts.of_run(yaml_value(text), Path(task["scenario"]).parent)
         from .. import _core
 
         for component in manifest.components_of(text):  # a later build must not mix with these libraries

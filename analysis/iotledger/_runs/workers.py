@@ -19,7 +19,6 @@ import json
 import os
 import platform
 import shutil
-import signal
 import sys
 import time
 from dataclasses import asdict, dataclass, field
@@ -27,7 +26,9 @@ from functools import partial
 from pathlib import Path
 from typing import Iterable
 
+from .._base.interrupts import how_ended
 from .._base.traces import Traces
+from .._store import manifest
 from .._store.inputs import Roots, add_modules
 from .fork_server import SERVERS, Child
 from .partition_ranks import run_on_all
@@ -172,6 +173,8 @@ def _start_worker(task: Task, part: Path, rank: tuple[int, int, int] | None = No
     with open(task.log, "ab") as log:
         server = SERVERS.get([sys.executable, "-P", "-m", "iotledger._runs.worker"], environment, task.directory,
                              log.fileno())
+        scenario = Path(task.directory, task.scenario)  # parsed here, so that the server need not load PyYAML
+        request["known"] = manifest.of_scenario(scenario.read_text(encoding="utf-8"), scenario.parent)
         return server.fork(json.dumps(request).encode(), log.fileno(), rank[2:] if rank else ())
 
 
@@ -180,11 +183,6 @@ def _failure(code: int, log: Path) -> str:
     lines = log.read_text(encoding="utf-8", errors="replace").splitlines()
     said = " | ".join(line.strip() for line in lines[-STDERR_LINES:] if line.strip())
     return f"{how_ended(code)}: {said}" if said else how_ended(code)
-
-
-def how_ended(code: int) -> str:
-    """What a process's return code means."""
-    return f"ended by {signal.Signals(-code).name}" if code < 0 else f"exit code {code}"
 
 
 class UnderWay:

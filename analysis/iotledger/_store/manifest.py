@@ -7,6 +7,8 @@ It is written last, when the files it lists are on disk, so a folder without it 
 neither is one whose files are not as it lists them. Its digest says which input and which program
 made it, so that a re-run can tell a finished run from one that has to be made again. It is the only
 result file that holds facts of the machine or of the wall clock.
+
+The fork server imports this module. So what only other processes need, such as PyYAML, is imported where it is used.
 """
 
 from __future__ import annotations
@@ -21,13 +23,13 @@ import resource
 import time
 from functools import lru_cache
 from pathlib import Path, PurePath
-from typing import Any, Iterable, Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Iterable, Mapping, Sequence
 
 from .._base.described import CODE_KEYS
 from .._base.places import PROFILES, VERSION
-from .._base.points import yaml_value
-from .._base.traces import Traces
-from . import modules, profile_facts
+
+if TYPE_CHECKING:
+    from .._base.traces import Traces
 
 NAME = "manifest.json"
 FORMAT = 1  # of a manifest; a higher one says that it is not to be read as here
@@ -158,10 +160,21 @@ def peak_rss_bytes() -> int:
     return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss * 1024
 
 
+def of_scenario(scenario_yaml: str, folder: Path) -> dict[str, Any]:
+    """The part of a run's manifest that is known before the run. @param folder as `of_run` has it"""
+    from .._base.points import yaml_value
+    from . import profile_facts
+
+    scenario = yaml_value(scenario_yaml) or {}
+    return {"seed": scenario.get("seed", 1), "scenario": scenario,
+            profile_facts.FIELD: profile_facts.of_run(scenario, folder)}
+
+
 def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: tuple[float, float],
            digest: str, traces: Mapping[str, Any] | None = None,
            warnings: Iterable[str] = (), written: Iterable[str] | None = None,
-           origins: Mapping[str, str] | None = None, folder: Path = Path()) -> dict[str, Any]:
+           origins: Mapping[str, str] | None = None, folder: Path = Path(),
+           known: Mapping[str, Any] | None = None) -> dict[str, Any]:
     """The manifest of one run, made in the process that ran it.
 
     @param statistics what `_core.run` returned: events, simulated_seconds, profile_digests, warnings;
@@ -171,9 +184,10 @@ def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: t
     @param warnings what reading the scenario gave, which its resolved text no longer tells
     @param written keys of the scenario that somebody wrote: others have their values by default
     @param origins as `Inputs.origins` has them @param folder from which the scenario names its files
+    @param known what `of_scenario` returns, if another process has already called it
     """
-    scenario = yaml_value(scenario_yaml) or {}
-    recording = _recording_in(scenario)
+    known = known or of_scenario(scenario_yaml, folder)
+    recording = _recording_in(known["scenario"])
     # A link profile of the user's is called by its path; two may have the same file name.
     profiles = {f"links/{digest[:12]}/{os.path.basename(name)}" if origins and os.path.isabs(name) else name: digest
                 for name, digest in statistics.get("profile_digests", {}).items()}
@@ -183,11 +197,9 @@ def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: t
     return {
         "digest": digest,
         "run": run,
-        "seed": scenario.get("seed", 1),
-        "scenario": scenario,
+        **known,
         "versions": versions(scenario_yaml),
         "profileDigests": {**profiles, **({recording: file_digest(folder / recording)} if recording else {})},
-        profile_facts.FIELD: profile_facts.of_run(scenario, folder),
         **({"origins": dict(origins), "copiedProfiles": own} if origins else {}),
         **({"codeDigests": statistics["code_digests"], "objectsDigest": statistics.get("objects_digest", "")}
            if "code_digests" in statistics else {}),
@@ -215,6 +227,8 @@ def of_sweep(scenario_yaml: str, points: Sequence[Any], repetitions: int,
 
     @throws ResultError if they were made with different versions of a module of the user's
     """
+    from .._base.points import yaml_value
+
     scenario = yaml_value(scenario_yaml) or {}
     profiles: dict[str, str] = {}
     code: dict[tuple[frozenset[str], str], str] = {}  # by the folders of a run's named modules, and name
@@ -362,14 +376,17 @@ def _first_files(folder: Path) -> dict[str, Any]:
             for name in FIRST_FILES for path in folder.glob(name)}
 
 
-def check(folder: str | Path, facts: Mapping[str, Any], traces: Traces = Traces(),
+def check(folder: str | Path, facts: Mapping[str, Any], traces: Traces | None = None,
           contents: bool = True) -> None:
     """Compares a result's files with what its manifest says of them.
 
-    @param traces of a run, what is to be there beside the tables
+    @param traces of a run, what is to be there beside the tables; by default, none
     @param contents whether they are read, too; their sizes alone are a matter of microseconds
     @throws ResultError that names the first file that is not as it was written
     """
+    from .._base.traces import Traces
+
+    traces = traces or Traces()
     for name, written in facts["files"].items():
         if traces.include(name):
             check_file(Path(folder) / name, written, contents)
@@ -402,7 +419,7 @@ def check_file(path: Path, written: Mapping[str, Any], contents: bool = True) ->
                       f"{found}; running the scenario again recreates the file")
 
 
-def is_finished(folder: str | Path, digest: str, traces: Traces = Traces(),
+def is_finished(folder: str | Path, digest: str, traces: Traces | None = None,
                 contents: bool = True, folders: Sequence[str] = ()) -> bool:
     """Whether a folder holds the run that @p digest names, whole and made with today's profiles and code.
 
@@ -410,7 +427,7 @@ def is_finished(folder: str | Path, digest: str, traces: Traces = Traces(),
     """
     try:
         facts = load(folder)
-        if (facts.get("digest") != digest or not traces.are_among(facts["traces"])
+        if (facts.get("digest") != digest or (traces and not traces.are_among(facts["traces"]))
                 or not _has_profiles(facts, Path(folder).parent) or not has_code(facts.get("codeDigests", {}), folders)):
             return False
         check(folder, facts, traces, contents)
@@ -421,6 +438,8 @@ def is_finished(folder: str | Path, digest: str, traces: Traces = Traces(),
 
 def has_code(digests: Mapping[str, str], folders: Sequence[str]) -> bool:
     """Whether modules are as a run read them. @param digests its codeDigests @param folders to look for them in"""
+    from . import modules
+
     return all((path := modules.find(name, folders or ["/"])) and file_digest(path) == digest
                for name, digest in digests.items())
 
