@@ -188,6 +188,21 @@ def test_a_reading_counts_once_however_many_receive_it():
     assert mean(result, "energy.publisher.reading") == pytest.approx(2.7 * 10, rel=0.02)  # every 10 s
 
 
+@pytest.mark.parametrize("most_rows", [5, 1000])
+def test_readings_are_counted_without_reading_their_table_again(monkeypatch, most_rows):
+    result = il.run(plant(hosts={"publisher": {"profile": "raspberry-pi-4"}}, subscribers=3, count=4))
+    monkeypatch.setattr(tables, "MOST_ROWS", most_rows)
+    monkeypatch.setattr(tables, "CHUNK", 7)
+    opened, read = [], tables.Tables._open
+    monkeypatch.setattr(tables.Tables, "_open", lambda self, name: opened.append(name) or read(self, name))
+
+    found = summary.summarise(tables.Tables(result.folder)).set_index("quantity")["mean"]
+
+    assert opened.count("telemetry") == 1
+    assert found["energy.publisher.reading"] == pytest.approx(
+        used(result)["energy_j"].sum() / (len(result.telemetry) / 3))
+
+
 def test_joules_of_an_operation_are_of_all_rows_of_long_tables(tmp_path, monkeypatch):
     scenario = il.Scenario.load(ROOT / "scenarios" / "quickstart.yaml").set("keyVerification.devices", 12)
     result = il.run(scenario.set("keyVerification.rounds", 1), out=tmp_path / "out")

@@ -26,6 +26,11 @@ RADIO_ONLY = ("If a row shows only radio energy, its host has no power model: us
               "raspberry-pi-4, or set hosts.NAME.power.")
 
 
+def is_known(tables: Tables) -> bool:
+    """Whether any node has joules."""
+    return bool(tables.resources[COLUMNS].notna().any(axis=None))
+
+
 def quantities(tables: Tables) -> Iterator[Quantity]:
     """What summary.csv says of the joules for one reading, operation, message, request or transaction."""
     known = measured(tables.resources).dropna(subset=COLUMNS, how="all")

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Iterator
+from typing import TYPE_CHECKING, Iterator, Sequence
 
 import pandas as pd
 
@@ -13,7 +13,7 @@ from .._base.frames import selected
 from .._base.text import human, noun, percent
 from .._figures.report_page import Card, Section
 from .._store.measures import OK
-from . import course, events
+from . import course, energy, events
 from .balance import NO_SUBSCRIBER
 from .outcomes import Activity
 
@@ -82,6 +82,9 @@ class Publishes(Activity):
 
     def flow_name(self, tables: Tables, flow: str) -> str:
         return flow + ACKS * bool((tables.deliveries["group"] == flow).any())
+
+    def counted_by(self, tables: Tables) -> Sequence[str]:
+        return ("group", "node") if energy.is_known(tables) else ()
 
     def work_of(self, tables: Tables, roles: set[str]) -> dict[str, pd.Series]:
         """Each group works for its own messages."""

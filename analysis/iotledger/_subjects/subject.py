@@ -46,9 +46,13 @@ class Subject:
     def read(self, tables: Tables) -> pd.DataFrame:
         """Its rows, as `tables.NAME` has them."""
         types = {column: own[0] for column, own in TABLES[self.name]["columns"].items() if column != "run"}
-        columns = self.columns or types
+        columns = dict.fromkeys([*(self.columns or types), *self.counted_by(tables)])
         return tables.read(self, [column for column in columns if types[column] == "text"],
                            [column for column in columns if types[column] != "text"])
+
+    def counted_by(self, tables: Tables) -> Sequence[str]:
+        """Columns of text by which its rows are counted as they are read, so that `Tables.count` reads nothing."""
+        return ()
 
     def prepare(self, tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:
         """Adds columns to some rows that were just read, or leaves rows out."""

@@ -58,6 +58,7 @@ class Tables:
         self._rows: dict[str, pd.DataFrame] = {}
         self._wholes: dict[str, Whole] = {}
         self._scenarios: dict[int, Mapping[str, Any]] = {}
+        self._counts: dict[str, pd.DataFrame] = {}  # `count` of the rows, by the columns of `Subject.counted_by`
         self._texts: Counter[tuple[int, str, str, str]] = Counter()  # of devices.csv, if not all of it is kept
 
     def __contains__(self, name: str) -> bool:
@@ -164,6 +165,8 @@ class Tables:
     def count(self, name: str, by: Sequence[str] = ()) -> pd.Series:
         """The number of all rows of a table, by point, run and some columns."""
         keys = ["point", "run", *by]
+        if name in self._counts and set(keys) <= set(self._counts[name]):
+            return self._counts[name].groupby(keys)["count"].sum().rename(None)
         return pd.concat(rows.groupby(keys).size() for rows in self.pieces(name, by)).groupby(keys).sum()
 
     @property
@@ -230,6 +233,7 @@ class Tables:
     def _chunks(self, subject: Subject, words: Sequence[str], numbers: Sequence[str]) -> Iterator[pd.DataFrame]:
         """The rows for `read`, prepared, piece by piece."""
         columns = ["point", "run", *words, *numbers]
+        by, counts = subject.counted_by(self), []
         types = {**{word: "category" if word in subject.categorical else str for word in words},
                  **dict.fromkeys(numbers if subject.name == "devices" else (), float)}
         with self._open(subject.name) as file, pd.read_csv(
@@ -240,7 +244,12 @@ class Tables:
                 # One run has no point, and an earlier release wrote fewer columns.
                 rows = extended(rows, **{column: 1 if column == "point" else "" if column in words else np.nan
                                          for column in columns if column not in rows})
+                if by:
+                    keys = {key: rows[key] for key in ("point", "run", *by)}
+                    counts.append(condensed(keys).groupby(list(keys), as_index=False, sort=False).sum())
                 yield subject.prepare(self, rows.astype(dict.fromkeys(numbers, float)) if rows.empty else rows)
+        if counts:
+            self._counts[subject.name] = pd.concat(counts)
 
     def _sample(self, subject: Subject, chunks: Iterable[pd.DataFrame]) -> list[pd.DataFrame]:
         """The rows that a table needs, and a random part of the others: a half, a quarter … so that MOST_ROWS do."""

@@ -5,14 +5,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Iterator
+from typing import TYPE_CHECKING, Iterator, Sequence
 
 import pandas as pd
 
 from .._base.quantities import Quantity
 from .._figures.report_page import Section
 from .._store.measures import message_ended
-from . import course, outages, slowest
+from . import course, energy, outages, slowest
 from .outcomes import Activity
 
 if TYPE_CHECKING:
@@ -41,6 +41,9 @@ class Telemetry(Activity):
     def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series]:
         return {"to-broker": rows["to_broker_s"], "in-broker": rows["in_broker_s"],
                 "to-subscriber": rows["latency_s"] - rows["to_broker_s"] - rows["in_broker_s"]}
+
+    def counted_by(self, tables: Tables) -> Sequence[str]:
+        return ("publisher", "receiver") if energy.is_known(tables) else ()
 
     def count_work(self, tables: Tables) -> pd.Series:
         counts = tables.count(self.name, ["publisher", "receiver"])
