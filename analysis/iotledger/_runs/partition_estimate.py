@@ -11,8 +11,8 @@ from typing import Iterable, Mapping, NamedTuple, Sequence
 from .. import _core
 from .._base.points import parse_quantity
 
-# CPU times [s], fitted to the `cpuSeconds` in the manifests of the runs that doc/several-cores.rst lists, with and
-# without `--cores`, on two cores of an AMD EPYC. On another machine their ratios matter most.
+# CPU times [s], fitted to the `cpuSeconds` in the manifests of seven variants of bench/cores.yaml, with and without
+# `--cores`, on two cores of an AMD EPYC. On another machine their ratios matter most.
 CLIENT = {"tcp": 80e-6, "tls": 125e-6}  # to create a client and to connect it, by `network.transport`
 ACCEPTED = {"tcp": 10e-6, "tls": 30e-6}  # to accept its connection
 PUBLISHER_PACKET = 3.5e-6
