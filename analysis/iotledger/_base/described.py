@@ -51,7 +51,7 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
             "fields": "until",
             "help": (
                 "The node's link drops all traffic in both directions. Neither end is notified, so connections "
-                "time out."),
+                "stall and may time out."),
         },
     },
     "partition": {
@@ -59,8 +59,9 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
             "node": "a node or a site of the scenario",
             "fields": "until from oneWay",
             "help": (
-                "The network drops all traffic between the selected nodes and the other nodes. Nodes on the same "
-                "side of the partition can still reach each other, and no node is notified."),
+                "The network drops the traffic between the selected nodes and those in the field from (default: "
+                "all other nodes). Nodes on the same side of the partition can still reach each other, and no "
+                "node is notified."),
         },
     },
     "degrade": {
@@ -77,7 +78,7 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
             "node": "a node of the scenario",
             "fields": "until",
             "help": (
-                "The node's programs stop, as with SIGSTOP, and continue at the time given in the field until. "
+                "The node's programs are suspended, as with SIGSTOP, and resume at the time in the field until. "
                 "The programs' connections stay open, and the kernel still accepts new connections."),
         },
     },
@@ -87,7 +88,7 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
             "fields": "until",
             "help": (
                 "All programs on the node stop immediately, as with SIGKILL, and lose all state that is not on "
-                "disk. The programs restart at the time given in the field until."),
+                "disk. If the field until is set, the programs restart at that time."),
         },
     },
     "restart": {
@@ -105,8 +106,8 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
             "fields": "until",
             "help": (
                 "All programs on the node are asked to shut down, as with SIGTERM. A program without an orderly "
-                "shutdown ends as in a crash. The programs restart at the time in the field until, but not before"
-                " all of them have exited."),
+                "shutdown ends as in a crash. If the field until is set, the programs restart at that time, but "
+                "not before all have exited."),
         },
     },
     "add-consenter": {
@@ -120,9 +121,7 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
         "section fabric": {
             "node": "an orderer or leader",
             "fields": "lie until",
-            "help": (
-                "An orderer deceives peers, clients or other orderers. The field named lie selects how the "
-                "orderer misbehaves."),
+            "help": "An orderer deceives peers, clients or other orderers, in the way that the field 'lie' selects.",
         },
         "section keyVerification": {
             "node": "",
@@ -160,7 +159,7 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
         "section fabric": {
             "node": "a client",
             "fields": "until",
-            "help": "A client resubmits every valid transaction that it finds in a block.",
+            "help": "A client resubmits the valid transactions that it finds in new blocks.",
         },
         "section keyVerification": {
             "node": "",
@@ -208,8 +207,8 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
             "node": "an application",
             "fields": "after",
             "help": (
-                "A malicious application reads the access tokens of other viewers from the ledger, and uses the "
-                "tokens to watch those viewers' video streams."),
+                "A malicious application reads the access tokens of other viewers from the ledger, and tries to "
+                "watch video streams with these tokens."),
         },
     },
     "alter-data": {
@@ -225,9 +224,9 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
 TABLES: dict[str, dict[str, Any]] = {
     "anchors": {
         "row": (
-            "One row per reading (a publisher's message) that a subscriber should anchor, which means to record "
-            "it in a ledger transaction (see traffic.subscribers[].anchorEvery). A reading has a row even if it "
-            "never reached the subscriber. A timestamp is empty if the reading did not reach that stage."),
+            "One row per reading (a publisher's message) that a subscriber should record in a ledger transaction "
+            "(see traffic.subscribers[].anchorEvery). A reading has a row even if it never reached the "
+            "subscriber. A timestamp is empty if the reading did not reach that stage."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -238,11 +237,11 @@ TABLES: dict[str, dict[str, Any]] = {
                 "text", "",
                 "The subscriber that should record the reading on the ledger. If no member of a shared "
                 "subscription received the reading, the cell contains the subscription's topic filter."),
-            "sent_s": ("real", "s", "When the reading was published, as in telemetry.csv."),
+            "sent_s": ("real", "s", "When the publisher generated the reading."),
             "arrived_s": ("real", "s", "When the reading first reached the broker."),
             "forwarded_s": ("real", "s", "When the broker last sent the reading to the subscriber."),
             "received_s": ("real", "s", "When the subscriber received the reading and began the transaction."),
-            "endorsed_s": ("real", "s", "When the subscriber had the endorsements."),
+            "endorsed_s": ("real", "s", "When the subscriber received the endorsed transaction."),
             "ordered_s": ("real", "s", "When the subscriber's Submit call was acknowledged, as in transactions.csv."),
             "committed_s": ("real", "s", "When the subscriber received the commit status."),
             "latency_s": ("real", "s", "Time from sent_s to committed_s. Empty unless the outcome is ok."),
@@ -250,9 +249,9 @@ TABLES: dict[str, dict[str, Any]] = {
                 "text", "",
                 "What happened to the reading: ok (committed as valid), lost (in MQTT), unsubmitted (it arrived "
                 "after the timeout traffic.patience had expired, so the subscriber submitted no transaction), "
-                "failed (the subscriber got an error, and no peer has the transaction), invalid (committed as "
-                "invalid), unconfirmed (committed as valid, but the subscriber got an error) or in-flight (still "
-                "pending in MQTT or at the ledger at the end of the run)."),
+                "failed (the subscriber got an error, and no peer committed the transaction), invalid (committed "
+                "as invalid), unconfirmed (committed as valid, but the subscriber got an error) or in-flight "
+                "(still pending in MQTT or at the ledger at the end of the run)."),
             "cause": (
                 "text", "",
                 "For a reading that did not arrive, the cause as in balance.csv. For the outcomes failed and "
@@ -273,8 +272,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "group": ("text", "", "Group of the publishers, such as publisher or sensor."),
             "subscriber": (
                 "text", "",
-                "Client identifier of the subscriber, or the filter of a shared subscription. Empty if there is "
-                "no subscriber."),
+                "Client identifier of the subscriber. A shared subscription can appear under its filter instead. "
+                "Empty if there is no subscriber."),
             "outcome": (
                 "text", "",
                 "What happened to the messages: ok (delivered), lost, in-flight (still queued or in transit at "
@@ -285,7 +284,7 @@ TABLES: dict[str, dict[str, Any]] = {
                 " lost nor blocked."),
             "node": (
                 "text", "",
-                "The client (publisher or subscriber) on whose connection the messages were lost or are blocked. "
+                "The publisher, subscriber or bridge on whose connection the messages were lost or are blocked. "
                 "Empty if they are neither lost nor blocked."),
             "count": ("integer", "", "Number of messages."),
         },
@@ -298,7 +297,7 @@ TABLES: dict[str, dict[str, Any]] = {
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
-            "host": ("text", "", "Name of the host that has the battery, as given under the scenario key hosts."),
+            "host": ("text", "", "The entry of the scenario key hosts that defines the battery."),
             "node": (
                 "text", "",
                 "The node that the battery supplies, or the name of the machine if several nodes share one "
@@ -317,29 +316,23 @@ TABLES: dict[str, dict[str, Any]] = {
                 "real", "W",
                 "Mean power during the measurement: the sum of idle_w, busy_w, radio_w, sleep_w, wake_w and "
                 "self_discharge_w."),
-            "idle_w": (
-                "real", "W",
-                "Part of the mean power (power_w) that is due to the host's idle power while it is awake."),
-            "busy_w": ("real", "W", "Part of the mean power (power_w) that is due to busy CPU cores."),
+            "idle_w": ("real", "W", "Part of the mean power (power_w) due to the host's idle power while it is awake."),
+            "busy_w": ("real", "W", "Part of the mean power (power_w) due to busy CPU cores."),
             "radio_w": (
                 "real", "W",
-                "Part of the mean power (power_w) that is due to the radio. Empty if no profile gives the radio's"
-                " energy."),
+                "Part of the mean power (power_w) due to the radio. Empty if no profile gives the radio's energy."),
             "sleep_w": (
                 "real", "W",
                 "Part of the mean power (power_w) that the host draws in deep sleep. Empty if the host never "
                 "slept."),
             "wake_w": (
                 "real", "W",
-                "Part of the mean power (power_w) that is due to booting from deep sleep. Empty if the host never"
-                " slept."),
-            "self_discharge_w": (
-                "real", "W",
-                "Part of the mean power (power_w) that is due to the battery's self-discharge."),
+                "Part of the mean power (power_w) due to booting from deep sleep. Empty if the host never slept."),
+            "self_discharge_w": ("real", "W", "Part of the mean power (power_w) due to the battery's self-discharge."),
             "startup_j": (
                 "real", "J",
                 "Energy used before the measurement began, for example for the first connection and during the "
-                "warm-up. The battery life (life_d) does not take this energy into account."),
+                "warm-up. The battery life (life_d) ignores this energy."),
             "begin_s": ("real", "s", "Start of the measurement period, over which the power is averaged."),
             "measured_s": ("real", "s", "Duration of the measurement period, over which the power is averaged."),
             "pattern": (
@@ -373,15 +366,15 @@ TABLES: dict[str, dict[str, Any]] = {
                 "text", "",
                 "Why the block was cut: count (it reached MaxMessageCount), bytes (the next transaction would not"
                 " fit), timeout (the batch timeout expired), oversize (a transaction exceeded PreferredMaxBytes) "
-                "or config (a configuration update)."),
+                "or config (a configuration update needed its own block)."),
             "transactions": (
                 "integer", "",
-                "Number of transactions in the block, including invalid ones and those sent by real programs "
-                "through iot-ledger serve."),
+                "Number of transactions in the block, including invalid ones and those of real programs "
+                "(iot-ledger serve)."),
             "bytes": ("integer", "B", "Size of the block as a peer stores it."),
             "cut_s": ("real", "s", "When the leading orderer cut the block."),
             "agreed_s": ("real", "s", "Earliest time at which any orderer knew that the block had reached consensus."),
-            "first_commit_s": ("real", "s", "When the first peer had committed the block."),
+            "first_commit_s": ("real", "s", "Earliest time at which a peer committed the block."),
             "last_commit_s": ("real", "s", "Latest time at which a peer committed the block."),
             "validation_s": (
                 "real", "s",
@@ -415,15 +408,13 @@ TABLES: dict[str, dict[str, Any]] = {
                 "transaction to the creation of the last."),
             "Max Latency (s)": (
                 "real", "s",
-                "Maximum latency of the successful transactions, each measured from its creation until it "
-                "finished."),
+                "Maximum latency of the successful transactions, measured from creation to completion."),
             "Min Latency (s)": (
                 "real", "s",
-                "Minimum latency of the successful transactions, each measured from its creation until it "
-                "finished."),
+                "Minimum latency of the successful transactions, measured from creation to completion."),
             "Avg Latency (s)": (
                 "real", "s",
-                "Mean latency of the successful transactions, each measured from its creation until it finished."),
+                "Mean latency of the successful transactions, measured from creation to completion."),
             "Throughput (TPS)": (
                 "real", "1/s",
                 "Number of transactions (Succ + Fail), divided by the time from the creation of the first "
@@ -434,9 +425,9 @@ TABLES: dict[str, dict[str, Any]] = {
         "row": (
             "One row per read conflict that was reported to a client. A retried transaction can have several "
             "rows. If a real program sent the transaction through iot-ledger serve, the conflict is recorded when"
-            " the first peer commits the block. In a real program's row, the column round contains the word "
-            "guests, and id is the transaction's index in the block. In that row, client is the common name in "
-            "the sender's certificate, and operation is the chaincode function."),
+            " the first peer commits the block. In such a row, the column round contains the word guests, and id "
+            "is the transaction's index in the block. The column client then contains the common name in the "
+            "sender's certificate, and operation the chaincode function."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -447,8 +438,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "client": ("text", "", "The client that sent the transaction."),
             "operation": (
                 "text", "",
-                "The operation (a named chaincode call) that the transaction invokes, or the chaincode function "
-                "if the call is not a named operation."),
+                "The operation (a named chaincode call) that the transaction invokes or, if there is none, the "
+                "chaincode function."),
             "channel": ("text", "", "Channel of the transaction."),
             "block": ("integer", "", "Number of the block that contains this attempt."),
             "code": (
@@ -457,17 +448,18 @@ TABLES: dict[str, dict[str, Any]] = {
                 " a conflict in a range query."),
             "key": (
                 "text", "",
-                "The key that was read, or the start key of the range query. A backslash and unprintable bytes "
-                "are written as \\xNN; \\x01 as a start key means that the range begins before all keys."),
+                "The first conflicting key that validation found, or the start key of the range query. A "
+                "backslash and unprintable bytes are written as \\xNN; \\x01 as a start key means that the range "
+                "begins before all keys."),
             "range_end": (
                 "text", "",
                 "End key of the range query, or the last key fetched if the chaincode stopped reading early. "
                 "Empty for a conflict on a single key, and for a range without an end."),
             "changed_in": (
                 "text", "",
-                "Which block contains the conflicting write. same-block: the value that the transaction read was "
-                "still current before its block, and an earlier transaction in that block changed it. "
-                "earlier-block: a previous block had already changed the value."),
+                "Which block contains the conflicting write. same-block: an earlier transaction in the same block"
+                " changed the data that this transaction read. earlier-block: a previous block had already "
+                "changed that data."),
             "collection": (
                 "text", "",
                 "Private data collection of the key. Empty for the public state. Blocks contain only the hash of "
@@ -476,8 +468,9 @@ TABLES: dict[str, dict[str, Any]] = {
     },
     "decisions": {
         "row": (
-            "One row per block that a BFT leader proposed and decided. The timestamps proposed_s and decided_s "
-            "correspond to entries in a real Fabric leader's log. The file is not written if it would be empty."),
+            "One row per block that a BFT leader proposed and saw reach consensus. The timestamps proposed_s and "
+            "decided_s correspond to entries in a real Fabric leader's log. The file is not written if it would "
+            "be empty."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -499,23 +492,25 @@ TABLES: dict[str, dict[str, Any]] = {
             "run": ("integer", "", "Number of the run."),
             "publisher": ("text", "", "Client identifier of the publisher."),
             "group": ("text", "", "Group of the publisher."),
-            "subscriber": ("text", "", "Client identifier of the subscriber, or the filter of a shared subscription."),
+            "subscriber": (
+                "text", "",
+                "Client identifier of the subscriber. A shared subscription can appear under its filter instead."),
             "topic": ("text", "", "Topic of the message."),
             "sent_s": ("real", "s", "When the publisher called publish."),
             "latency_s": (
                 "real", "s",
                 "Time from sent_s until the subscriber's client received the message. Empty unless the outcome is"
                 " ok."),
-            "outcome": ("text", "", "Same meaning as the column of this name in balance.csv."),
-            "cause": ("text", "", "Same meaning as the column of this name in balance.csv."),
+            "outcome": ("text", "", "Same as this column in balance.csv."),
+            "cause": ("text", "", "Same as this column in balance.csv."),
         },
     },
     "devices": {
         "row": (
             "One row for each call of node.record by a device program. After the fixed columns, there is one "
             "column for each keyword argument that programs pass to node.record. Omitted keywords leave empty "
-            "cells, and booleans are 0 or 1. A column is read as text if any of its cells is not a number (such "
-            "as open or NA), or is a number in an unusual notation (such as 007, 1.50 or +1)."),
+            "cells, and booleans are 0 or 1. The Python API reads a column as text if it contains a non-numeric "
+            "value (such as open or NA), or a number in an unusual notation (such as 007, 1.50 or +1)."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -525,9 +520,7 @@ TABLES: dict[str, dict[str, Any]] = {
         },
     },
     "disagreements": {
-        "row": (
-            "One row per endorser that disagreed: its result differs from the result of the first peer that "
-            "executed the same proposal."),
+        "row": "One row per endorser whose result differs from that of the first peer that executed the same proposal.",
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -543,8 +536,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "client": ("text", "", "The client that sent the transaction."),
             "operation": (
                 "text", "",
-                "The operation (a named chaincode call) that the transaction invokes, or the chaincode function "
-                "if the call is not a named operation."),
+                "The operation (a named chaincode call) that the transaction invokes or, if there is none, the "
+                "chaincode function."),
             "code": (
                 "text", "",
                 "Result code of the attempt, as in transactions.csv. Despite the disagreement, the code can be "
@@ -566,7 +559,7 @@ TABLES: dict[str, dict[str, Any]] = {
                 "written-keys, key-policy, read-keys, range-bounds, event, response, chaincode-version, other."),
             "namespace": (
                 "text", "",
-                "The chaincode that owns the key. Empty if the difference is in a status, an event or a response."),
+                "The chaincode that owns the key. Empty if the difference concerns no key or range query."),
             "collection": ("text", "", "The key's private data collection. Empty for the public state."),
             "key": (
                 "text", "",
@@ -580,8 +573,8 @@ TABLES: dict[str, dict[str, Any]] = {
                 "Ledger height of the first endorser (the column peer) when it executed the proposal."),
             "value": (
                 "text", "",
-                "The first endorser's side of the difference: the value, version, status or policy in its result,"
-                " or a key that only this endorser used. The cell shows at most 80 bytes around the first "
+                "The differing part of the first endorser's result, such as a value, version, status or policy, "
+                "or a key that only this endorser used. The cell shows at most 80 bytes around the first "
                 "difference, escaped as in conflicts.csv."),
             "other_peer": ("text", "", "The peer whose result differs."),
             "other_height": ("integer", "", "Ledger height of the disagreeing peer (other_peer)."),
@@ -591,9 +584,9 @@ TABLES: dict[str, dict[str, Any]] = {
     },
     "events": {
         "row": (
-            "One row per event: a fault, an attack, the detection of an attack, a lost connection, a leader "
-            "election, a wait that timed out, or a line that a device logged. The columns from peer to cause are "
-            "optional fields; each is empty if it does not apply to the event."),
+            "One row per event, such as a fault, an attack or its detection, a lost connection, a leader "
+            "election, a timeout, or a line that a device logged. The columns from peer to cause are optional "
+            "fields; each is empty if it does not apply to the event."),
         "join": "by-time",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -637,7 +630,7 @@ TABLES: dict[str, dict[str, Any]] = {
             "run": ("integer", "", "Number of the run."),
             "connection": ("integer", "", "Number of the connection in order of opening, from 1."),
             "protocol": ("text", "", "Protocol of the port: mqtt, fabric (a peer), orderer or ca."),
-            "node": ("text", "", "The simulated node (a guest node) that stands in for the real program."),
+            "node": ("text", "", "The simulated node that stands in for the real program or real broker."),
             "server": (
                 "text", "",
                 "The simulated server that the real program connected to. The cell contains the word real if the "
@@ -673,16 +666,16 @@ TABLES: dict[str, dict[str, Any]] = {
                 "Empty if the handshake failed."),
             "rx_bytes": (
                 "integer", "B",
-                "Bytes of the TLS records that the broker received, including session tickets. Empty if the "
-                "handshake failed."),
+                "Bytes of the TLS records that the broker received during the handshake. Empty if the handshake "
+                "failed."),
             "tx_bytes": (
                 "integer", "B",
                 "Bytes of the TLS records that the broker sent, including session tickets. Empty if the handshake"
                 " failed."),
             "attempts": (
                 "integer", "",
-                "Number of the client's connection attempts since its last completed handshake, or since the run "
-                "started."),
+                "Number of the client's connection attempts since its previous completed handshake, or since the "
+                "run started."),
         },
     },
     "load": {
@@ -697,15 +690,15 @@ TABLES: dict[str, dict[str, Any]] = {
             "time_s": ("real", "s", "End of the sampling interval."),
             "kind": (
                 "text", "",
-                "The resource: cpu (all cores of a host, averaged), thread (a program's busiest thread on a "
-                "multicore host), disk, sending or receiving (the directions of a node's link), trunk (one "
-                "direction of a link between switches), inbox (packets that a broker has not read yet), throttle "
-                "(packets that mqtt.rateLimit delays) or outbox (QoS 1 and 2 messages queued at a broker because "
-                "a connected client's in-flight window is full). CouchDB adds two kinds: couchdb (the share of a "
-                "host's cores that CouchDB uses) and commit (a peer's pipeline that validates and commits one "
-                "block at a time). A Wi-Fi cell adds the kind channel: the share of time in which the access "
-                "point or any station has a packet to send. For this kind, the columns role and node contain the "
-                "cell's name."),
+                "Kind of resource. Hosts have the kinds cpu (all cores, averaged), thread (a program's busiest "
+                "thread on a multicore host) and disk. Links have the kinds sending and receiving (the directions"
+                " of a node's link) and trunk (one direction of a link between switches). MQTT brokers have the "
+                "kinds inbox (packets not read yet), throttle (packets that mqtt.rateLimit delays) and outbox "
+                "(QoS 1 and 2 messages queued because a connected client's in-flight window is full). CouchDB "
+                "adds two kinds: couchdb (the share of a host's cores that CouchDB uses) and commit (a peer's "
+                "pipeline that validates and commits one block at a time). A Wi-Fi cell adds the kind channel: "
+                "the share of time in which the access point or any station has a packet to send. For the kind "
+                "channel, the columns role and node contain the cell's name."),
             "role": ("text", "", "Role of the nodes."),
             "node": (
                 "text", "",
@@ -768,13 +761,11 @@ TABLES: dict[str, dict[str, Any]] = {
                 " a key), datasend (a sender sends encrypted data), topic-register, topic-subscribe, topic-send, "
                 "or the type of an attack."),
             "id": ("integer", "", "Number of the operation in order of start, from 1."),
-            "source": (
-                "text", "",
-                "The device that started the operation. For an attack, this column names the attacker."),
+            "source": ("text", "", "The device that started the operation. For an attack, the source is the attacker."),
             "target": (
                 "text", "",
                 "The device or topic that the operation concerns; the word all means all devices. For an attack, "
-                "this column names the victim."),
+                "the target is the attacked node."),
             "devices": (
                 "integer", "",
                 "Number of devices that take part, including the source; 0 for an attack. For the operations "
@@ -787,7 +778,7 @@ TABLES: dict[str, dict[str, Any]] = {
             "outcome": (
                 "text", "",
                 "How the operation ended: ok, mismatch (verification found a different key), timeout or "
-                "undeliverable (the data could not be sent or did not arrive). The outcome of an attack is "
+                "undeliverable (the data could not be sent, delivered or decrypted). The outcome of an attack is "
                 "accepted or refused."),
             "keygen_s": (
                 "real", "s",
@@ -799,20 +790,20 @@ TABLES: dict[str, dict[str, Any]] = {
                 "the broker."),
             "network_s": (
                 "real", "s",
-                "Part of the latency spent in transit, including time queued in connections and time waiting for "
-                "an answer that never arrives."),
+                "Part of the latency spent in transit, queued in connections, or waiting for an answer that never"
+                " arrives."),
             "broker_s": ("real", "s", "Part of the latency spent in the broker's queue and processing."),
             "device_s": ("real", "s", "Part of the latency spent in the devices' queues and other processing."),
             "replies": ("integer", "", "Number of answers that the sender received to its key verification request."),
             "mismatches": (
                 "integer", "",
                 "Number of answers that reported a key different from the sender's copy. A mismatch that the "
-                "sender detected itself adds one to this count."),
+                "sender detected itself also counts."),
             "bytes": (
                 "integer", "B",
-                "Bytes of the operation's MQTT packets (or TLS records) to and from the broker. If the broker "
-                "announces several public keys in one message, all bytes of that message are attributed to the "
-                "operation that registered the first key."),
+                "Bytes of the operation's PUBLISH packets (or their TLS records) to and from the broker. If the "
+                "broker announces several public keys in one message, all bytes of that message are attributed to"
+                " the operation that registered the first key."),
         },
     },
     "publishes": {
@@ -827,14 +818,15 @@ TABLES: dict[str, dict[str, Any]] = {
             "topic": ("text", "", "Topic of the message."),
             "qos": ("integer", "", "Quality of service: 0, 1 or 2."),
             "bytes": ("integer", "B", "Size of the payload."),
-            "start_s": ("real", "s", "When the publisher called publish."),
+            "start_s": ("real", "s", "When the program called publish."),
             "latency_s": (
                 "real", "s",
                 "Time from publishing until the broker's acknowledgement arrived or, with QoS 0, until the "
                 "connection accepted the message. Empty unless the outcome is ok."),
             "outcome": (
                 "text", "",
-                "How the publish ended: ok, refused, lost or unfinished (still in flight at the end of the run)."),
+                "How the publish ended: ok (acknowledged, or sent at QoS 0), refused (the broker does not accept "
+                "the message), lost (no connection, or a crash) or unfinished (still pending when the run ended)."),
         },
     },
     "queries": {
@@ -865,26 +857,30 @@ TABLES: dict[str, dict[str, Any]] = {
         "row": (
             "One row per service request, in order of completion, with a timestamp for each stage. A timestamp is"
             " empty if the request did not reach that stage. If a request does not pass through an MQTT gateway, "
-            "the timestamps broker_s, gateway_s and forwarded_s all equal start_s. A request that is retried at "
-            "another device gets a new row; if it passes through an MQTT gateway, only the last attempt has a "
-            "row."),
+            "the timestamps broker_s, gateway_s and forwarded_s all equal start_s. Each retry has its own row, "
+            "but for requests through an MQTT gateway only the last attempt is recorded."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
             "id": (
                 "text", "",
                 "UUID of the request. Requests that an MQTT gateway combined into a batch have the same UUID."),
-            "application": ("text", "", "The node that sent the request: an application, an MQTT gateway or a device."),
+            "application": (
+                "text", "",
+                "The requester: an application, a device, or an MQTT gateway that forwards a message "
+                "(platform.gateways.topics)."),
             "provider": (
                 "text", "",
                 "The device to which the request was addressed. The cell can be empty if an MQTT gateway never "
                 "forwarded the request."),
             "service": ("text", "", "Name of the requested service. Empty if the column provider is empty."),
             "attempt": ("integer", "", "Number of the attempt, from 1."),
-            "start_s": ("real", "s", "When the application started the request."),
+            "start_s": (
+                "real", "s",
+                "When this attempt started. With an MQTT gateway, when the whole request started."),
             "broker_s": ("real", "s", "When the MQTT broker received the application's call."),
             "gateway_s": ("real", "s", "When the MQTT gateway received the application's call."),
-            "forwarded_s": ("real", "s", "When the MQTT gateway began to process the batch that contains the call."),
+            "forwarded_s": ("real", "s", "When the MQTT gateway started this attempt, after batching and queuing."),
             "queried_s": (
                 "real", "s",
                 "When the application, or its MQTT gateway, had found the service in the ledger's service "
@@ -901,18 +897,18 @@ TABLES: dict[str, dict[str, Any]] = {
                 "When the first peer committed the request's block. Empty if request_notified_s is empty."),
             "request_notified_s": (
                 "real", "s",
-                "When the device, or its MQTT gateway, received the request's chaincode event."),
+                "When the provider, or its MQTT gateway, received the request's chaincode event."),
             "request_fetched_s": (
                 "real", "s",
-                "When the device, or its MQTT gateway, had read the request from the ledger."),
+                "When the provider, or its MQTT gateway, had read the request from the ledger."),
             "retrieved_s": (
                 "real", "s",
-                "When the device had fetched and verified the off-chain data. Without such data, equal to "
-                "request_fetched_s."),
+                "When the provider finished fetching and checking the off-chain data. Without such data, equal to"
+                " request_fetched_s."),
             "acted_s": (
                 "real", "s",
-                "When the device had carried out the request. If the device calls another service, this includes "
-                "the wait for that service's response."),
+                "When the provider had carried out or refused the request, and any call to another service had "
+                "ended."),
             "responded_s": ("real", "s", "When the endorsed response was submitted for ordering."),
             "response_ordered_s": (
                 "real", "s",
@@ -930,13 +926,13 @@ TABLES: dict[str, dict[str, Any]] = {
             "latency_s": ("real", "s", "Time from start_s until the request ended, whatever its outcome."),
             "outcome": (
                 "text", "",
-                "How the request ended: ok (the device carried out the request), refused (the device responded "
-                "with a nonzero status), unavailable (the service was not registered), timeout (no response "
-                "arrived) or failed (a transaction failed, the off-chain data could not be stored, the response "
-                "could not be read, or the requester crashed)."),
+                "How the request ended: ok (the provider carried out the request), refused (the provider "
+                "responded with a nonzero status), unavailable (the service was not registered), timeout (no "
+                "response arrived) or failed (a transaction failed, the off-chain data could not be stored, the "
+                "response could not be read, or the requester crashed)."),
             "code": (
                 "text", "",
-                "Result code: the numeric status in the device's response, Fabric's code for a failed "
+                "Result code: the numeric status in the provider's response, Fabric's code for a failed "
                 "transaction, DATA_NOT_STORED, RESPONSE_NOT_FOUND or CRASHED. If the column contains only numeric"
                 " statuses, the Python API reads it as numbers instead of text."),
         },
@@ -944,9 +940,9 @@ TABLES: dict[str, dict[str, Any]] = {
     "resources": {
         "row": (
             "One row per server (such as a broker, peer or orderer) and sampling interval (results.interval), "
-            "with the resource usage since the server's previous row. Other nodes, such as devices, have a single"
-            " row at the end of the run. After 3,600 samples, consecutive samples in which all servers were idle "
-            "are merged into one row. When you average rows, weight them by the column measured_s."),
+            "with the resource usage since the server's previous row. Nodes such as devices and publishers have a"
+            " single row, at the end of the run. After 3,600 samples, consecutive samples in which all servers "
+            "were idle are merged into one row. When you average rows, weight them by the column measured_s."),
         "join": "by-time",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -966,12 +962,12 @@ TABLES: dict[str, dict[str, Any]] = {
             "disk_read_bytes": ("integer", "B", "Bytes that the node itself read from disk."),
             "memory_bytes": (
                 "integer", "B",
-                "Memory in use at time_s: public keys, ledger, world state, queued messages and connection "
-                "buffers."),
+                "Memory in use at time_s, such as public keys, ledger, world state, queued messages and "
+                "connection buffers."),
             "process_cpu_s": (
                 "real", "s",
-                "CPU time that this node's processes used, excluding other nodes on the same host. Empty if the "
-                "node is not simulated as separate processes on its host."),
+                "CPU time that this node's processes used, excluding other nodes on the same host. Empty for "
+                "nodes without simulated processes, such as MQTT brokers."),
             "idle_j": (
                 "real", "J",
                 "Energy that the host consumes at its idle power. The host draws this power even while the node's"
@@ -985,7 +981,7 @@ TABLES: dict[str, dict[str, Any]] = {
                 "real", "J",
                 "Energy that the radio consumed, computed from the link profile. Without a link profile, the "
                 "value is computed from the energy per byte in the host's crypto profile, and excludes listening."
-                " Empty if neither profile gives the radio's energy. For a station of a Wi-Fi cell, the value is "
+                " Empty if the profile used has no radio energy. For a station of a Wi-Fi cell, the value is "
                 "instead computed from wifi.*.power."),
             "energy_j": (
                 "real", "J",
@@ -1002,8 +998,8 @@ TABLES: dict[str, dict[str, Any]] = {
     },
     "streams": {
         "row": (
-            "One row for each time that a viewer requests a live video stream (a viewing). The timestamp of a "
-            "stage is empty if the viewing did not reach that stage."),
+            "One row per viewing, which is one viewer's request for a live video stream. The timestamp of a stage"
+            " is empty if the viewing did not reach that stage."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -1024,27 +1020,29 @@ TABLES: dict[str, dict[str, Any]] = {
             "bytes": ("integer", "B", "Total size of the frames that the player showed."),
             "outcome": (
                 "text", "",
-                "How the viewing ended: ok, denied (the viewer received no token), refused (the server rejected "
-                "the viewer or was unreachable), cut (the stream or the connection ended) or blank (the viewer "
-                "left before the first frame)."),
+                "How the viewing ended: ok (the viewer watched and left), denied (the viewer received no token), "
+                "refused (the server rejected the viewer or was unreachable), cut (the stream or the connection "
+                "ended early) or blank (the viewer left before the first frame)."),
             "detail": ("text", "", "The reason for the outcome. Empty if the outcome is ok."),
         },
     },
     "telemetry": {
         "row": (
-            "One row per message and subscriber, for the publishers in the scenario's traffic section. The three "
-            "stages (to_broker_s, in_broker_s and to_subscriber_s) add up to the latency. A stage's column is "
-            "empty if the message did not complete that stage."),
+            "Each message from traffic.publishers has one row per subscriber to its topic. The three stages "
+            "(to_broker_s, in_broker_s and to_subscriber_s) add up to the latency. A stage's column is empty if "
+            "the message did not complete that stage."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
             "publisher": ("text", "", "The node that published the message."),
-            "receiver": ("text", "", "The subscriber, or the filter of a shared subscription."),
+            "receiver": ("text", "", "The subscriber's name or, for a shared subscription, the topic filter."),
             "topic": ("text", "", "Topic of the message."),
             "qos": ("integer", "", "The lower of the publisher's and the subscriber's quality of service."),
             "bytes": ("integer", "B", "Size of the payload."),
-            "sent_s": ("real", "s", "When the message was published."),
-            "received_s": ("real", "s", "When the message first arrived. Empty unless the outcome is ok."),
+            "sent_s": ("real", "s", "When the publisher generated the message."),
+            "received_s": (
+                "real", "s",
+                "When the subscriber first received the message. Empty unless the outcome is ok."),
             "latency_s": ("real", "s", "Time from sent_s to received_s. Empty unless the outcome is ok."),
             "outcome": (
                 "text", "",
@@ -1061,7 +1059,7 @@ TABLES: dict[str, dict[str, Any]] = {
                 " the subscriber. If the broker sends the message more than once, the stage ends with the last "
                 "transmission. This stage includes forwarding over bridges and the time in the broker's queue for"
                 " the subscriber. The stage also includes waiting for the broker's CPU, for an offline "
-                "subscriber, or for a QoS 2 PUBREL."),
+                "subscriber, or for the publisher's PUBREL (QoS 2)."),
             "to_subscriber_s": (
                 "real", "s",
                 "Third stage of the latency: from when the broker sends the message until the subscriber's "
@@ -1082,25 +1080,27 @@ TABLES: dict[str, dict[str, Any]] = {
                 "text", "",
                 "Label of the round. If the transaction is not part of a workload round, this column names the "
                 "scenario section that defines the sender: platform, devices, traffic or keyVerification."),
-            "id": ("integer", "", "Index of the transaction in its workload round, from 0."),
+            "id": ("integer", "", "Index of the transaction within its round, from 0."),
             "client": ("text", "", "The client that sent the transaction."),
             "operation": (
                 "text", "",
-                "The operation (a named chaincode call) that the transaction invokes, or the chaincode function "
-                "if the call is not a named operation."),
+                "The operation (a named chaincode call) that the transaction invokes or, if there is none, the "
+                "chaincode function."),
             "kind": (
                 "text", "",
-                "Kind of call: write (a transaction that is ordered) or read (a query that one peer evaluates)."),
+                "Kind of call: write (a transaction, meant to be ordered) or read (a query that one peer "
+                "evaluates)."),
             "submit_s": ("real", "s", "When the client started the transaction."),
             "endorsed_s": ("real", "s", "When the client had received the endorsements."),
             "ordered_s": (
                 "real", "s",
                 "When the client's Submit call was acknowledged. With Raft or the SDK fabric-network, the "
                 "acknowledgement means that one orderer has received the transaction, which can still be lost. "
-                "With BFT and the SDK fabric-gateway, a quorum of orderers has received the transaction."),
+                "With BFT and the SDK fabric-gateway, it means that a quorum of orderers has received the "
+                "transaction."),
             "committed_s": (
                 "real", "s",
-                "When the client's CommitStatus call returned or, with the SDK fabric-network, when the commit "
+                "When the client's CommitStatus call succeeded or, with the SDK fabric-network, when the commit "
                 "event arrived. The commit event can arrive before Submit is acknowledged."),
             "end_s": ("real", "s", "When the transaction ended."),
             "latency_s": ("real", "s", "Time from submit_s to end_s."),
@@ -1131,7 +1131,7 @@ TABLES: dict[str, dict[str, Any]] = {
         "columns": {
             "run": ("integer", "", "Number of the run."),
             "round": ("text", "", "Label of the workload round, as in transactions.csv."),
-            "id": ("integer", "", "Index of the transaction in its workload round, from 0."),
+            "id": ("integer", "", "Index of the transaction within its round, from 0."),
             "client": ("text", "", "The client that sent the transaction."),
             "channel": ("text", "", "Channel of the transaction."),
             "endorsed_s": ("real", "s", "When the client had received the endorsements."),
@@ -1222,12 +1222,14 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "add-consenter-missed": {
         "meaning": (
-            "The fault add-consenter did not take effect: the run ended before the fault was due, or there was "
-            "nothing for the fault to affect. The column detail gives the reason."),
+            "The fault add-consenter did not take effect, usually because the run ended before the start time, or"
+            " because there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "add-consenter-refused": {
-        "meaning": "The configuration update that adds this orderer to a channel's consenters was refused.",
+        "meaning": (
+            "This orderer was not added to a channel's consenters: the configuration update was refused, or the "
+            "orderer already is a consenter."),
         "fields": {
             "channel": "The channel.",
             "cause": "The error message.",
@@ -1239,8 +1241,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "alter-data-missed": {
         "meaning": (
-            "The fault alter-data did not take effect: the run ended before the fault was due, or there was "
-            "nothing for the fault to affect. The column detail gives the reason."),
+            "The fault alter-data did not take effect, usually because the run ended before the start time, or "
+            "because there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "answer-missing": {
@@ -1283,15 +1285,15 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {
             "channel": "The channel.",
             "seconds": (
-                "Time since the crash or stop. If the leader changed without a crash or stop, the field gives the"
-                " time since the last commit before the election."),
+                "Time since the leader crashed or stopped or, if it was replaced for another reason, since the "
+                "last commit before the election."),
         },
     },
     "complaint": {
-        "meaning": "A BFT orderer asked for a view change, which replaces the leader.",
+        "meaning": "A BFT orderer requested a view change (a new leader).",
         "fields": {
             "channel": "The channel.",
-            "cause": "Why the orderer suspects that the leader is faulty.",
+            "cause": "Why the orderer requested the view change.",
         },
     },
     "compromise": {
@@ -1306,8 +1308,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "compromise-missed": {
         "meaning": (
-            "The fault compromise did not take effect: the run ended before the fault was due, or there was "
-            "nothing for the fault to affect. The column detail gives the reason."),
+            "The fault compromise did not take effect, usually because the run ended before the start time, or "
+            "because there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "connection-limit": {
@@ -1316,9 +1318,9 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "connection-lost": {
         "meaning": (
-            "The node lost a connection, or failed to establish one. Further failed attempts to restore that "
-            "connection are not counted. Only a node's first ten lost connections get a row each; one final "
-            "summary row counts the rest."),
+            "The node lost a connection, or failed to establish one. Failed attempts to restore that connection "
+            "add no further events. Only a node's first ten lost connections get a row each; one final summary "
+            "row counts the rest."),
         "fields": {
             "peer": (
                 "The other end: a broker, an MQTT client, or a server as host:port. Empty in the node's summary "
@@ -1336,18 +1338,14 @@ EVENTS: dict[str, dict[str, Any]] = {
         },
     },
     "consenter-added": {
-        "meaning": (
-            "The orderer was added to a channel's consenters. The event's timestamp can be up to 1 s later than "
-            "the change."),
+        "meaning": "The orderer was added to a channel's consenters. The event can follow the change by about 1 s.",
         "fields": {
             "channel": "The channel.",
             "count": "Number of consenters after the change.",
         },
     },
     "consenter-removed": {
-        "meaning": (
-            "The orderer was removed from a channel's consenters. The event's timestamp can be up to 1 s later "
-            "than the change."),
+        "meaning": "The orderer was removed from a channel's consenters. The event can follow the change by about 1 s.",
         "fields": {
             "channel": "The channel.",
             "count": "Number of consenters after the change.",
@@ -1359,8 +1357,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "crash-missed": {
         "meaning": (
-            "The fault crash did not take effect: the run ended before the fault was due, or there was nothing "
-            "for the fault to affect. The column detail gives the reason."),
+            "The fault crash did not take effect, usually because the run ended before the start time, or because"
+            " there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "data-refused": {
@@ -1381,8 +1379,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "degrade-missed": {
         "meaning": (
-            "The fault degrade did not take effect: the run ended before the fault was due, or there was nothing "
-            "for the fault to affect. The column detail gives the reason."),
+            "The fault degrade did not take effect, usually because the run ended before the start time, or "
+            "because there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "denied": {
@@ -1406,16 +1404,16 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "expire-missed": {
         "meaning": (
-            "The fault expire did not take effect: the run ended before the fault was due, or there was nothing "
-            "for the fault to affect. The column detail gives the reason."),
+            "The fault expire did not take effect, usually because the run ended before the start time, or "
+            "because there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "failed": {
         "meaning": (
             "Transactions failed. The event is written at the end of their workload round (or of the run, if they"
             " belong to no round), once for each combination of result code and error message. Error messages "
-            "that differ only in words with digits, such as node names and IDs, are counted in the same row. The "
-            "column node names the first client with that failure."),
+            "that differ only in words that contain digits, such as node names and IDs, are counted in the same "
+            "row. The column node names the first client with that failure."),
         "fields": {
             "round": "Label of the workload round.",
             "count": "Number of transactions.",
@@ -1431,14 +1429,14 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "flood-accepted": {
         "meaning": (
-            "The messages or connections of a flood (denial-of-service) attack reached the broker, and none of "
-            "the attacker's connections was refused or cut off."),
+            "At least one message or connection of a flood (denial-of-service) attack reached the broker, and "
+            "none of the attacker's connections was refused or cut off."),
         "fields": {},
     },
     "flood-missed": {
         "meaning": (
-            "The fault flood did not take effect: the run ended before the fault was due, or there was nothing "
-            "for the fault to affect. The column detail gives the reason."),
+            "The fault flood did not take effect, usually because the run ended before the start time, or because"
+            " there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "flood-refused": {
@@ -1457,8 +1455,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "forge-endorsement-missed": {
         "meaning": (
-            "The fault forge-endorsement did not take effect: the run ended before the fault was due, or there "
-            "was nothing for the fault to affect. The column detail gives the reason."),
+            "The fault forge-endorsement did not take effect, usually because the run ended before the start "
+            "time, or because there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "fork": {
@@ -1471,8 +1469,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     "forked": {
         "meaning": (
             "A peer committed a block that differs from the one that the orderers agreed on. If the orderers "
-            "themselves disagree, the peer's block is compared with that of the first orderer that has a block "
-            "with the same number."),
+            "themselves disagree, the peer's block is compared with that of the lowest-numbered orderer that has "
+            "a block with that number."),
         "fields": {
             "channel": "The channel.",
         },
@@ -1487,14 +1485,14 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "freeze-missed": {
         "meaning": (
-            "The fault freeze did not take effect: the run ended before the fault was due, or there was nothing "
-            "for the fault to affect. The column detail gives the reason."),
+            "The fault freeze did not take effect, usually because the run ended before the start time, or "
+            "because there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "given-up": {
         "meaning": (
-            "The simulation stopped waiting for something, because a timeout expired or a limit was reached. The "
-            "column detail says what the simulation was waiting for."),
+            "The simulation stopped waiting for something, usually because a timeout expired or a limit was "
+            "reached. The column detail says what was awaited."),
         "fields": {},
     },
     "guest-invalid": {
@@ -1532,8 +1530,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "leader-stepped-down": {
         "meaning": (
-            "This Raft leader became a follower, because it lost its quorum, learned of a later term or "
-            "transferred its leadership."),
+            "This Raft leader became a follower, for example because it lost its quorum, learned of a later term "
+            "or transferred its leadership."),
         "fields": {
             "channel": "The channel.",
         },
@@ -1548,8 +1546,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "link-down-missed": {
         "meaning": (
-            "The fault link-down did not take effect: the run ended before the fault was due, or there was "
-            "nothing for the fault to affect. The column detail gives the reason."),
+            "The fault link-down did not take effect, usually because the run ended before the start time, or "
+            "because there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "load-began": {
@@ -1587,17 +1585,17 @@ EVENTS: dict[str, dict[str, Any]] = {
         "meaning": (
             "A broker or bridge dropped a message because the recipient's queue was full. A broker also drops a "
             "message that has expired, or that exceeds the recipient's maximum packet size. The first ten drops "
-            "for each recipient have a row each, and a final row counts the remaining drops. The same event also "
+            "for each recipient have a row each, and a final row counts the remaining drops. This event also "
             "reports QoS 0 messages that a disconnected client or bridge dropped."),
         "fields": {
-            "peer": "The intended recipient. Empty for messages dropped while disconnected.",
+            "peer": "The intended recipient. Empty if a disconnected client or bridge dropped its own QoS 0 messages.",
             "count": "Number of messages.",
         },
     },
     "messages-lost": {
         "meaning": (
-            "Transactions were lost because the Raft leader changed or failed. The ordering service had "
-            "acknowledged these transactions to clients, but the leader had not yet ordered them."),
+            "Transactions were lost because the leading orderer failed or lost its leadership. The ordering "
+            "service had acknowledged these transactions to clients, but had not yet ordered them."),
         "fields": {
             "channel": "The channel.",
             "count": "Number of lost transactions.",
@@ -1628,8 +1626,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "partition-missed": {
         "meaning": (
-            "The fault partition did not take effect: the run ended before the fault was due, or there was "
-            "nothing for the fault to affect. The column detail gives the reason."),
+            "The fault partition did not take effect, usually because the run ended before the start time, or "
+            "because there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "partition-offline": {
@@ -1681,8 +1679,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "rebalanced": {
         "meaning": (
-            "A rebalance of a consumer group assigned topic partitions to this consumer of the message queue. If "
-            "the consumer is a device, its initial assignment produces no event."),
+            "A rebalance of a consumer group assigned topic partitions to this consumer of the message queue. The"
+            " initial assignment to a device (platform.providers) produces no event."),
         "fields": {
             "count": "Number of partitions.",
         },
@@ -1707,8 +1705,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "refused": {
         "meaning": (
-            "A peer refused a proposal or a block. Or: An MQTT broker refused a client's connection. Refusals "
-            "that the events denied and rate-limited report do not produce this event. Or: A streaming server "
+            "A peer refused a proposal or a block. Or: An MQTT broker refused a client's connection. A refusal "
+            "that is reported as denied or rate-limited does not produce this event. Or: A streaming server "
             "refused a camera or a viewer."),
         "fields": {
             "channel": "The channel. Empty if the proposal names no channel.",
@@ -1731,19 +1729,22 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "remove-consenter-missed": {
         "meaning": (
-            "The fault remove-consenter did not take effect: the run ended before the fault was due, or there was"
-            " nothing for the fault to affect. The column detail gives the reason."),
+            "The fault remove-consenter did not take effect, usually because the run ended before the start time,"
+            " or because there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "remove-consenter-refused": {
-        "meaning": "The configuration update that removes this orderer from a channel's consenters was refused.",
+        "meaning": (
+            "This orderer was not removed from a channel's consenters: the configuration update was refused, or "
+            "the orderer is not a consenter."),
         "fields": {
             "channel": "The channel.",
             "cause": "The error message.",
         },
     },
     "replay": {
-        "meaning": "The client started a replay attack: it resubmits every valid transaction that it finds in a block.",
+        "meaning": (
+            "The client started a replay attack: it resubmits the valid transactions that it finds in new blocks."),
         "fields": {},
     },
     "replay-accepted": {
@@ -1756,8 +1757,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "replay-missed": {
         "meaning": (
-            "The fault replay did not take effect: the run ended before the fault was due, or there was nothing "
-            "for the fault to affect. The column detail gives the reason."),
+            "The fault replay did not take effect, usually because the run ended before the start time, or "
+            "because there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "replay-refused": {
@@ -1765,13 +1766,13 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {},
     },
     "replay-token": {
-        "meaning": "The application started to watch video streams with other viewers' access tokens.",
+        "meaning": "The application began its attempts to watch streams with other viewers' access tokens.",
         "fields": {},
     },
     "replay-token-missed": {
         "meaning": (
-            "The fault replay-token did not take effect: the run ended before the fault was due, or there was "
-            "nothing for the fault to affect. The column detail gives the reason."),
+            "The fault replay-token did not take effect, usually because the run ended before the start time, or "
+            "because there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "request-refused": {
@@ -1786,8 +1787,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "restart-missed": {
         "meaning": (
-            "The fault restart did not take effect: the run ended before the fault was due, or there was nothing "
-            "for the fault to affect. The column detail gives the reason."),
+            "The fault restart did not take effect, usually because the run ended before the start time, or "
+            "because there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "revoke": {
@@ -1796,14 +1797,12 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "revoke-missed": {
         "meaning": (
-            "The fault revoke did not take effect: the run ended before the fault was due, or there was nothing "
-            "for the fault to affect. The column detail gives the reason."),
+            "The fault revoke did not take effect, usually because the run ended before the start time, or "
+            "because there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "revoke-refused": {
-        "meaning": (
-            "An orderer refused the channel configuration update that revokes a certificate. The administrator "
-            "retries."),
+        "meaning": "The channel configuration update that revokes a certificate failed. The administrator retries.",
         "fields": {
             "channel": "The channel.",
             "cause": "The error message.",
@@ -1815,8 +1814,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "revoked-certificate-missed": {
         "meaning": (
-            "The fault revoked-certificate did not take effect: the run ended before the fault was due, or there "
-            "was nothing for the fault to affect. The column detail gives the reason."),
+            "The fault revoked-certificate did not take effect, usually because the run ended before the start "
+            "time, or because there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "revoked-certificate-refused": {
@@ -1829,8 +1828,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "stop-missed": {
         "meaning": (
-            "The fault stop did not take effect: the run ended before the fault was due, or there was nothing for"
-            " the fault to affect. The column detail gives the reason."),
+            "The fault stop did not take effect, usually because the run ended before the start time, or because "
+            "there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "stopped": {
@@ -1851,12 +1850,12 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "sybil-missed": {
         "meaning": (
-            "The fault sybil did not take effect: the run ended before the fault was due, or there was nothing "
-            "for the fault to affect. The column detail gives the reason."),
+            "The fault sybil did not take effect, usually because the run ended before the start time, or because"
+            " there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "sybil-refused": {
-        "meaning": "The broker refused the connection of the attacker or of one of its fake devices.",
+        "meaning": "The broker refused the connection of an attacker's fake device.",
         "fields": {},
     },
     "tamper-key": {
@@ -1865,8 +1864,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "tamper-key-missed": {
         "meaning": (
-            "The fault tamper-key did not take effect: the run ended before the fault was due, or there was "
-            "nothing for the fault to affect. The column detail gives the reason."),
+            "The fault tamper-key did not take effect, usually because the run ended before the start time, or "
+            "because there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "tampered-send-caught": {
@@ -1884,18 +1883,18 @@ EVENTS: dict[str, dict[str, Any]] = {
     "telemetry-heard": {
         "meaning": (
             "Recovery time after an outage: how long it took until messages from all affected publishers arrived "
-            "again. The event is written at the end of the run, once for each outage. The column node names the "
-            "first of the nodes that the outage took down."),
+            "again. The event is written at the end of the run, once per outage that affected messages. The "
+            "column node names the first of the nodes that the outage took down."),
         "fields": {
             "seconds": (
-                "Recovery time from the end of the outage, rounded to milliseconds. Empty if some publishers "
-                "never recovered."),
+                "Recovery time from the end of the outage, rounded to milliseconds. Empty if an affected "
+                "publisher's messages never arrived again."),
         },
     },
     "telemetry-lost": {
         "meaning": (
-            "Messages did not reach this subscriber. The event is written at the end of a run with outages, once "
-            "for each cause of loss."),
+            "Messages did not reach this subscriber or shared subscription. The event is written at the end of a "
+            "run with outages, once per cause of loss."),
         "fields": {
             "count": "Number of messages.",
             "cause": "The cause, as in balance.csv.",
