@@ -205,10 +205,14 @@ RaftChain::GetUnsharedCount() const
 uint64_t
 RaftChain::GetMemoryBytes() const
 {
-    uint64_t bytes = m_cutter.GetPendingBytes() + m_storage.GetDataBytes();
+    uint64_t bytes = m_cutter.GetPendingBytes();
     for (const auto& submission : m_submissions)
     {
         bytes += submission.size;
+    }
+    for (auto index = m_storage.GetFirstIndex(); index <= m_storage.GetLastIndex(); ++index)
+    {
+        bytes += m_storage.GetEntry(index).data.GetSize();
     }
     return bytes;
 }

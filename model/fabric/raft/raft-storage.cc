@@ -45,12 +45,6 @@ RaftStorage::GetLastIndex() const
     return m_compactedIndex + m_entries.size();
 }
 
-uint64_t
-RaftStorage::GetDataBytes() const
-{
-    return m_dataBytes;
-}
-
 std::optional<uint64_t>
 RaftStorage::GetTerm(uint64_t index) const
 {
@@ -82,11 +76,7 @@ RaftStorage::Append(const RaftEntries& entries)
             continue;
         }
         NS_ASSERT_MSG(entry.index <= GetLastIndex() + 1, "a gap before entry " << entry.index);
-        for (; GetLastIndex() >= entry.index; m_entries.pop_back())
-        {
-            m_dataBytes -= m_entries.back().data.GetSize();
-        }
-        m_dataBytes += entry.data.GetSize();
+        m_entries.resize(entry.index - GetFirstIndex());
         m_entries.push_back(entry);
     }
 }
@@ -102,7 +92,6 @@ RaftStorage::ApplySnapshot(const RaftSnapshot& snapshot)
     m_compactedIndex = snapshot.index;
     m_compactedTerm = snapshot.term;
     m_entries.clear();
-    m_dataBytes = 0;
     return true;
 }
 
@@ -126,11 +115,8 @@ RaftStorage::Compact(uint64_t index)
         return;
     }
     m_compactedTerm = GetEntry(index).term;
-    for (; m_compactedIndex < index; ++m_compactedIndex)
-    {
-        m_dataBytes -= m_entries.front().data.GetSize();
-        m_entries.pop_front();
-    }
+    m_entries.erase(m_entries.begin(), m_entries.begin() + (index - m_compactedIndex));
+    m_compactedIndex = index;
 }
 
 } // namespace iotledger

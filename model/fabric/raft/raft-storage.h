@@ -39,8 +39,6 @@ class RaftStorage
     uint64_t GetFirstIndex() const; //!< of the oldest entry held, or where it would be
     uint64_t GetLastIndex() const;  //!< of the newest entry; GetFirstIndex() - 1 if none is held
 
-    uint64_t GetDataBytes() const; //!< [B] of the data of the entries held
-
     /// @return the term of entry @p index; none if it is not held, nor the last one compacted.
     std::optional<uint64_t> GetTerm(uint64_t index) const;
 
@@ -76,7 +74,6 @@ class RaftStorage
     uint64_t m_compactedIndex{0}; //!< of the last entry dropped
     uint64_t m_compactedTerm{0};  //!< of the same
     std::deque<RaftEntry> m_entries; //!< m_entries[i].index == m_compactedIndex + 1 + i
-    uint64_t m_dataBytes{0};         //!< [B] of m_entries
 };
 
 } // namespace iotledger

@@ -64,24 +64,6 @@ TEST(RaftStorage, CompactingKeepsTheTermOfTheLastEntryDropped)
     EXPECT_EQ(storage.GetFirstIndex(), 4U);
 }
 
-TEST(RaftStorage, CountsTheDataOfTheEntriesThatItHolds)
-{
-    const auto entry = [](uint64_t index, uint64_t size) {
-        return RaftEntry{RaftEntryType::NORMAL, 1, index, SharedBytes::Zeros(size)};
-    };
-    RaftStorage storage;
-    storage.Append({entry(1, 1), entry(2, 20), entry(3, 300), entry(4, 4000)});
-    EXPECT_EQ(storage.GetDataBytes(), 4321U);
-    storage.Append({entry(3, 500)}); // replaces the last two
-    EXPECT_EQ(storage.GetDataBytes(), 521U);
-    storage.Compact(2);
-    EXPECT_EQ(storage.GetDataBytes(), 500U);
-    storage.Append({entry(2, 70), entry(3, 600)}); // the first one is compacted already
-    EXPECT_EQ(storage.GetDataBytes(), 600U);
-    storage.ApplySnapshot({7, 1, {1}, SharedBytes::Zeros(9)});
-    EXPECT_EQ(storage.GetDataBytes(), 0U);
-}
-
 TEST(RaftStorage, SnapshotsOnlyGoForward)
 {
     RaftStorage storage;
