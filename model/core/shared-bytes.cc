@@ -22,7 +22,7 @@ struct SharedBytes::Holder : Storage
     static Holder* Make(Value value)
     {
         const auto destroy = [](Storage* own) { delete static_cast<Holder*>(own); };
-        return new Holder{{1, destroy}, std::move(value)};
+        return new Holder{{1, 0, destroy}, std::move(value)};
     }
 
     Value value;
@@ -59,7 +59,8 @@ SharedBytes::Allocate(std::size_t size)
     if (size > 0)
     {
         const auto destroy = [](Storage* own) { ::operator delete(own); };
-        result.m_storage = new (::operator new(sizeof(Storage) + size)) Storage{1, destroy};
+        const auto known = static_cast<uint32_t>(size <= UINT32_MAX ? size : 0);
+        result.m_storage = new (::operator new(sizeof(Storage) + size)) Storage{1, known, destroy};
         result.m_head = reinterpret_cast<const uint8_t*>(result.m_storage + 1);
         result.m_headSize = size;
     }
@@ -69,7 +70,9 @@ SharedBytes::Allocate(std::size_t size)
 SharedBytes
 SharedBytes::Zeros(uint64_t size)
 {
-    return SharedBytes().WithZeros(size);
+    SharedBytes result;
+    result.m_zeroTail = size;
+    return result;
 }
 
 SharedBytes
@@ -146,8 +149,21 @@ SharedBytes::WithZeros(uint64_t zeros) const
 }
 
 SharedBytes
-SharedBytes::SliceJoined(uint64_t begin, uint64_t size) const
+SharedBytes::Detach() const
 {
+    const bool isWhole = m_headSize > 0 && m_headSize == m_storage->size && m_zeroTail == 0;
+    return isWhole ? *this : SharedBytes(ToString());
+}
+
+SharedBytes
+SharedBytes::SliceUnstored(uint64_t offset, uint64_t length) const
+{
+    const uint64_t begin = std::min(offset, GetSize());
+    const uint64_t size = std::min(length, GetSize() - begin);
+    if (!IsJoined())
+    {
+        return Zeros(size);
+    }
     const auto& [first, second] = GetJoined();
     if (begin >= first.GetSize())
     {
@@ -207,10 +223,14 @@ operator==(const SharedBytes& a, const SharedBytes& b)
     {
         return false;
     }
+    // Receivers of one message share its storage, which then need not be compared.
+    if (a.m_storage == b.m_storage && a.m_head == b.m_head && a.m_headSize == b.m_headSize)
+    {
+        return true;
+    }
     const SharedBytes& longer = a.GetHeadSize() < b.GetHeadSize() ? b : a;
     const uint8_t* head = longer.GetHead();
     const std::size_t common = std::min(a.m_headSize, b.m_headSize);
-    // Receivers of one message share its storage, which then need not be compared.
     if (a.m_head != b.m_head && common > 0 && std::memcmp(a.GetHead(), b.GetHead(), common) != 0)
     {
         return false;

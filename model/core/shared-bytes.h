@@ -78,6 +78,10 @@ class SharedBytes
     /// @return the bytes [offset, offset + length), clipped to the end; shares the head's storage.
     SharedBytes Slice(uint64_t offset, uint64_t length = UINT64_MAX) const;
 
+    /// @return these bytes, all stored, in storage that has no others. A slice that is kept for
+    /// long would keep its whole source alive.
+    SharedBytes Detach() const;
+
     /// Writes all GetSize() bytes to @p out.
     void CopyTo(uint8_t* out) const;
     std::vector<uint8_t> ToVector() const;
@@ -93,7 +97,8 @@ class SharedBytes
     /// What the copies of a string share. The bytes, or what holds them, come behind it.
     struct Storage
     {
-        std::size_t users;
+        uint32_t users;
+        uint32_t size; //!< [B] that lie directly behind it; 0: not known
         void (*destroy)(Storage*);
     };
 
@@ -105,7 +110,8 @@ class SharedBytes
     static Integer SwapNetworkOrder(Integer value); //!< to it, or from it
 
     static SharedBytes Allocate(std::size_t size); //!< @return bytes that are yet to be written
-    SharedBytes SliceJoined(uint64_t begin, uint64_t size) const;
+    SharedBytes SliceStored(uint64_t offset, uint64_t length) const; //!< from a stored byte on
+    SharedBytes SliceUnstored(uint64_t offset, uint64_t length) const;
 
     uint8_t GetUnstored(uint64_t offset) const; //!< @return a byte behind the stored ones
     uint64_t GetUnstored(uint64_t offset, std::size_t size) const; //!< as GetInteger
@@ -174,21 +180,17 @@ SharedBytes::IsJoined() const
 inline SharedBytes
 SharedBytes::Slice(uint64_t offset, uint64_t length) const
 {
-    const uint64_t begin = std::min(offset, GetSize());
-    const uint64_t size = std::min(length, GetSize() - begin);
-    SharedBytes result;
-    if (begin < m_headSize && size > 0)
-    {
-        result.m_storage = m_storage;
-        ++m_storage->users;
-        result.m_head = m_head + begin;
-        result.m_headSize = std::min<uint64_t>(size, m_headSize - begin);
-    }
-    else if (IsJoined())
-    {
-        result = SliceJoined(begin, size);
-    }
-    result.m_zeroTail = size - result.m_headSize;
+    return offset < m_headSize && length > 0 ? SliceStored(offset, length)
+                                             : SliceUnstored(offset, length);
+}
+
+inline SharedBytes
+SharedBytes::SliceStored(uint64_t offset, uint64_t length) const
+{
+    SharedBytes result = *this;
+    result.m_head += offset;
+    result.m_headSize = std::min<uint64_t>(length, m_headSize - offset);
+    result.m_zeroTail = std::min(length - result.m_headSize, m_zeroTail);
     return result;
 }
 

@@ -160,6 +160,18 @@ TEST(SharedBytes, LetsGoOfStorageThatASliceDoesNotNeed)
     EXPECT_EQ(bytes.Slice(1, 0).GetHead(), nullptr);
 }
 
+TEST(SharedBytes, DetachesByCopyingOnlyWhatIsPartOfSomethingLarger)
+{
+    const SharedBytes whole(std::string_view("abcdef"));
+
+    EXPECT_EQ(whole.Detach().GetHead(), whole.GetHead());
+    EXPECT_NE(whole.Slice(0, 3).Detach().GetHead(), whole.GetHead());
+    EXPECT_EQ(whole.Slice(2).Detach().ToString(), "cdef");
+    EXPECT_EQ(whole.WithZeros(2).Detach().GetHeadSize(), 8U);
+    EXPECT_EQ(whole.Join(whole).Detach().ToString(), "abcdefabcdef");
+    EXPECT_TRUE(SharedBytes().Detach().IsEmpty());
+}
+
 TEST(SharedBytes, HasTwoHexadecimalDigitsForEachByte)
 {
     EXPECT_EQ(SharedBytes("\x01\xaf~").WithZeros(1).ToHex(), "01af7e00");
