@@ -64,7 +64,20 @@ EndEvent(void* target, bool happens)
     }
 }
 
-/// Stands apart, so that DirectSimulator::Add keeps its arguments in registers.
+// These three stand apart, so that DirectSimulator::Add is inlined and needs no stack frame.
+
+[[gnu::noinline]] void
+ScheduleElsewhere(int64_t delay, void* task, DirectSimulator::TaskEnd end)
+{
+    Simulator::Schedule(TimeStep(delay), Ptr<EventImpl>(Create<TaskEvent>(task, end)));
+}
+
+[[noreturn, gnu::noinline]] void
+RefusePast()
+{
+    NS_FATAL_ERROR("an event cannot be scheduled in the past");
+}
+
 [[gnu::noinline]] std::pair<void*, DirectSimulator::TaskEnd>
 Observe(void* target, DirectSimulator::TaskEnd end)
 {
@@ -111,7 +124,7 @@ DirectSimulator::AddTask(int64_t delay, void* task, TaskEnd end)
     }
     else
     {
-        Simulator::Schedule(TimeStep(delay), Ptr<EventImpl>(Create<TaskEvent>(task, end)));
+        ScheduleElsewhere(delay, task, end);
     }
 }
 
@@ -205,7 +218,10 @@ DirectSimulator::Stop(const Time& delay)
 inline void
 DirectSimulator::Add(uint32_t context, int64_t delay, void* target, TaskEnd end)
 {
-    NS_ABORT_MSG_IF(delay < 0, "an event cannot be scheduled in the past");
+    if (delay < 0)
+    {
+        RefusePast();
+    }
     if (CauseObserver::Get())
     {
         std::tie(target, end) = Observe(target, end);

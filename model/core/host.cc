@@ -178,7 +178,8 @@ Host::Submit(Time duration, Task done)
         return;
     }
     Prefetch(GetStrandLoads().data());
-    const int64_t coreTime = GetCoreTime(duration).GetTimeStep();
+    const int64_t coreTime =
+        m_speed == 1.0 ? duration.GetTimeStep() : GetCoreTime(duration).GetTimeStep();
     if (auto* causes = CauseObserver::Get())
     {
         causes->Compute(this, coreTime, done);
@@ -186,7 +187,6 @@ Host::Submit(Time duration, Task done)
     Freezer::Bind(done);
     const Freezer::Scope ofRun;
     m_submitted += coreTime;
-    ++m_unfinished;
     ScheduleTask(TimeStep(Reserve(coreTime)),
                  [self = Ptr<Host>(this), done = std::move(done)] { self->Finish(done); });
     ReportUtilization();
@@ -196,6 +196,12 @@ inline int64_t
 Host::Reserve(int64_t duration)
 {
     const int64_t now = DirectSimulator::GetSteps();
+    if (m_unfinished++ == 0) // all cores are free
+    {
+        m_freeAt.resize(1);
+        m_freeAt.front() = now + duration;
+        return duration;
+    }
     if (m_freeAt.size() < m_cores)
     {
         m_freeAt.push_back(now); // a core not used so far
@@ -247,7 +253,7 @@ Host::GetBusyCores() const
         return m_scheduler->GetBusyCores();
     }
     // No core idles while a task waits.
-    return static_cast<uint32_t>(std::min<uint64_t>(m_unfinished, m_cores));
+    return std::min(m_unfinished, m_cores);
 }
 
 Time

@@ -28,6 +28,8 @@ namespace
 constexpr std::size_t EARLY_REACH = 16;
 constexpr std::size_t LATE_REACH = 4;
 
+constexpr std::size_t PREFETCH_AHEAD = 4; //!< [events] in the row
+
 std::atomic<uint64_t> g_latest{0}; //!< [ns], ns-3's resolution unless a program sets another
 bool g_isRunning{false};           //!< known to the thread that simulates
 
@@ -115,21 +117,31 @@ SimulatedClock::Insert(const Event& event)
 }
 
 void
+SimulatedClock::GrowRow()
+{
+    std::rotate(m_row.data(), &At(0), m_row.data() + m_length);
+    m_row.resize(2 * m_length);
+    m_first = 0;
+}
+
+void
 SimulatedClock::Add(const Entry& entry)
 {
     if (m_length == m_row.size())
     {
-        std::rotate(m_row.data(), &At(0), m_row.data() + m_length);
-        m_row.resize(2 * m_length);
-        m_first = 0;
+        GrowRow();
     }
     Entry* const ring = m_row.data();
     const std::size_t mask = m_row.size() - 1;
     const std::size_t end = m_first + m_length;
     std::size_t place = end;
-    if (m_length <= LATE_REACH || entry > ring[(end - LATE_REACH) & mask])
+    if (m_length == 0 || ring[m_first & mask] > entry)
     {
-        for (; place != m_first && ring[(place - 1) & mask] > entry; --place)
+        place = --m_first;
+    }
+    else if (m_length <= LATE_REACH || entry > ring[(end - LATE_REACH) & mask])
+    {
+        for (; ring[(place - 1) & mask] > entry; --place)
         {
             ring[place & mask] = ring[(place - 1) & mask];
         }
@@ -205,6 +217,7 @@ SimulatedClock::TakeNext()
     {
         ++m_first;
         --m_length;
+        Prefetch(static_cast<const char*>(At(PREFETCH_AHEAD).target)); // a stale one does no harm
     }
     else
     {

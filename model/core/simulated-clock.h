@@ -76,6 +76,7 @@ class SimulatedClock : public PriorityQueueScheduler
 
     void Add(const Entry& entry);
     void AddToHeap(const Entry& entry);
+    void GrowRow();
     Entry TakeNext();
     bool IsNextInRow() const;
     Entry& At(std::size_t place); //!< in the row; 0 is the earliest

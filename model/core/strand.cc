@@ -104,7 +104,7 @@ Strand::Start(const Time& duration)
 {
     NS_ABORT_MSG_IF(!m_executor, "Strand: attribute Executor must be set before work is submitted");
     m_state = State::RUNNING;
-    m_started = GetNow();
+    m_started = DirectSimulator::GetSteps();
     m_executor->Submit(duration, [this] { Finish(); }); // see m_isBound
 }
 
@@ -121,7 +121,7 @@ Strand::Finish()
     {
         return;
     }
-    GetLoad().busy += GetNow() - m_started;
+    GetLoad().busy += TimeStep(DirectSimulator::GetSteps() - m_started);
     if (isFollowed)
     {
         Start(m_next);

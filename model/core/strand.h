@@ -80,7 +80,7 @@ class Strand : public Object
     Ptr<Executor> m_executor;
     std::list<Work> m_queue;
     Executor::Task m_done;         //!< of the running task
-    Time m_started;                //!< the running task
+    int64_t m_started{0};          //!< [steps of Time] the running task
     Time m_next;                   //!< duration of the task that follows, if one does
     uint32_t m_number{UINT32_MAX}; //!< of its ResourceLoad; this value: it has none yet
     State m_state{State::IDLE};
