@@ -181,9 +181,9 @@ FlowChannel::GetBacklog() const
     }
     const Steps now = DirectSimulator::GetSteps();
     uint64_t taken = m_waitingBytes; // by TCP, whose buffer has what is not acknowledged, too
-    for (const auto& flight : m_flights)
+    for (auto flight = m_flights.begin() + m_firstFlight; flight != m_flights.end(); ++flight)
     {
-        taken += flight.acked > now ? flight.bytes : 0;
+        taken += flight->acked > now ? flight->bytes : 0;
     }
     return taken > buffer ? taken - buffer : 0;
 }
@@ -389,7 +389,7 @@ FlowChannel::Push()
     // tcp_minshall_check).
     const uint64_t size = m_settings->segmentSize;
     const auto isSmall = [size](const Flight& flight) { return flight.bytes % size > 0; };
-    const bool isHeld = !m_noDelay && std::any_of(m_flights.begin(), m_flights.end(), isSmall);
+    const bool isHeld = !m_noDelay && std::any_of(GetFirstFlight(), m_flights.end(), isSmall);
     const uint64_t allowed = std::min(m_waitingBytes, room);
     const uint64_t bytes =
         (m_waitingBytes <= room && !isHeld) || m_flights.empty() ? allowed : allowed / size * size;
@@ -422,8 +422,8 @@ FlowChannel::Push()
     }
     if (m_waitingBytes > 0)
     {
-        const auto next = m_hasOvertaking ? std::min_element(m_flights.begin(), m_flights.end())
-                                          : m_flights.begin();
+        const auto next = m_hasOvertaking ? std::min_element(GetFirstFlight(), m_flights.end())
+                                          : GetFirstFlight();
         PlanPush(next->acked - now);
     }
     else if (m_closing)
@@ -466,12 +466,18 @@ FlowChannel::GetSendBuffer() const
                             : LinuxTcpSocket::GetTunedSendBuffer(m_window, m_settings->segmentSize);
 }
 
+inline std::vector<FlowChannel::Flight>::iterator
+FlowChannel::GetFirstFlight()
+{
+    return m_flights.begin() + m_firstFlight;
+}
+
 void
 FlowChannel::TakeAcknowledged(Steps now)
 {
     uint32_t segments = 0;
     uint64_t bytes = 0;
-    auto end = m_flights.begin();
+    auto end = GetFirstFlight();
     for (; end != m_flights.end() && (end->acked <= now || m_hasOvertaking); ++end)
     {
         if (end->acked <= now)
@@ -482,10 +488,21 @@ FlowChannel::TakeAcknowledged(Steps now)
             bytes += end->bytes;
         }
     }
-    const auto isOver = [now](const Flight& flight) { return flight.acked <= now; };
-    m_flights.erase(m_hasOvertaking ? std::remove_if(m_flights.begin(), end, isOver)
-                                    : m_flights.begin(),
-                    end);
+    if (m_hasOvertaking)
+    {
+        const auto isOver = [now](const Flight& flight) { return flight.acked <= now; };
+        m_flights.erase(std::remove_if(GetFirstFlight(), end, isOver), end);
+    }
+    else
+    {
+        m_firstFlight = static_cast<uint32_t>(end - m_flights.begin());
+    }
+    // A busy connection has thousands of flights, which are not moved for each acknowledgement.
+    if (m_firstFlight >= m_flights.size() - m_firstFlight)
+    {
+        m_flights.erase(m_flights.begin(), GetFirstFlight());
+        m_firstFlight = 0;
+    }
     m_flyingSegments -= segments;
     m_flyingBytes -= bytes;
     m_hasOvertaking = m_hasOvertaking && !m_flights.empty();
@@ -518,8 +535,9 @@ FlowChannel::GrowFor(const Flight& flight, Steps now)
     }
     uint32_t used = 0; // when it was acknowledged
     double unsent = 0; // of these, what still waited for this node's link
-    for (const auto& other : m_flights)
+    for (std::size_t i = m_firstFlight; i < m_flights.size(); ++i)
     {
+        const Flight& other = m_flights[i];
         if (other.sent < flight.acked && other.acked >= flight.acked)
         {
             used += other.segments;
@@ -737,11 +755,13 @@ void
 FlowChannel::AwaitAcknowledgements(std::size_t next)
 {
     auto& network = *m_settings->network;
-    const auto changed = m_flights.begin() + (next - std::min<std::size_t>(next, 2));
+    const auto changed =
+        m_flights.begin() + (next - std::min<std::size_t>(next - m_firstFlight, 2));
     for (; m_other && next < m_flights.size(); ++next)
     {
         auto& flight = m_flights[next];
-        auto* before = next > 0 && m_flights[next - 1].isOdd ? &m_flights[next - 1] : nullptr;
+        auto* before =
+            next > m_firstFlight && m_flights[next - 1].isOdd ? &m_flights[next - 1] : nullptr;
         if (before && before->last + m_settings->delAckTimeout.GetTimeStep() <= flight.first)
         {
             before = nullptr;
@@ -773,12 +793,12 @@ FlowChannel::AwaitAcknowledgements(std::size_t next)
 void
 FlowChannel::TakeAnswer(Steps sent, Steps arrival)
 {
-    std::size_t next = 0;
+    std::size_t next = m_firstFlight;
     for (; next < m_flights.size() && m_flights[next].last <= sent; ++next)
     {
         m_flights[next].acked = std::min(m_flights[next].acked, arrival);
     }
-    if (next > 0 && m_flights[next - 1].isOdd)
+    if (next > m_firstFlight && m_flights[next - 1].isOdd)
     {
         auto& waiting = m_flights[next - 1];
         waiting.isOdd = false;
@@ -1011,6 +1031,7 @@ FlowChannel::Leave()
     m_unread = nullptr;
     m_nat = nullptr;
     m_flights = {};
+    m_firstFlight = 0;
     m_flyingSegments = 0;
     m_flyingBytes = 0;
     if (m_other)

@@ -177,6 +177,7 @@ class FlowChannel : public MessageChannel
     /// Lets the window grow by segments acknowledged at @p at. @param used how much of it was under
     /// way @param waiting segments that follow as soon as they may
     void Grow(uint32_t acked, Steps at, uint32_t used, uint64_t waiting);
+    std::vector<Flight>::iterator GetFirstFlight(); //!< that is not acknowledged
     void TakeAcknowledged(Steps now); //!< forgets flights, and lets the window grow
     void ShrinkWindow();             //!< shrinks the window after a loss
     void RestartWindow(Steps now);   //!< shrinks a window that was not used for long
@@ -241,8 +242,9 @@ class FlowChannel : public MessageChannel
     Messages m_waiting;        //!< those that have not been sent in full
     uint64_t m_sentOfFirst{0}; //!< [B] of the first of them
     uint64_t m_waitingBytes{0};
-    std::vector<Flight> m_flights;
+    std::vector<Flight> m_flights;        //!< empty if all are acknowledged
     uint64_t m_flyingBytes{0};            //!< [B] of all flights
+    uint32_t m_firstFlight{0};            //!< those before it are acknowledged and count no more
     uint32_t m_flyingSegments{0};         //!< of all flights
     uint32_t m_window{0};                 //!< congestion window [segments]
     uint32_t m_threshold{UINT32_MAX};     //!< of slow start [segments]

@@ -10,6 +10,7 @@
 #include "ns3/direct-simulator.h"
 #include "ns3/network-cuts.h"
 #include "ns3/prefetch.h"
+#include "ns3/scale-time.h"
 
 #include <algorithm>
 #include <cmath>
@@ -227,20 +228,38 @@ FlowNetwork::Send(uint32_t from, uint32_t to, const Train& train)
 FlowNetwork::Passage
 FlowNetwork::Send(const Route& route, const Train& train)
 {
+    if (!Carries(route.from, route.to) || NetworkCuts::Drops(route.from, route.to))
+    {
+        return SendInVain(route, train);
+    }
+    const bool isPlain =
+        train.last == train.total && m_radios.size() == 1 && !HasChanged() && !CauseObserver::Get();
+    return isPlain ? Follow<true>(route, train) : Follow<false>(route, train);
+}
+
+FlowNetwork::Passage
+FlowNetwork::SendInVain(const Route& route, const Train& train)
+{
+    Node& from = m_nodes[route.from];
+    from.traffic.sent += static_cast<int64_t>(train.total);
+    if (auto* radio = FindRadio(route.from)) // it tries all the same
+    {
+        const Time duration =
+            TimeStep(GetSendingTime(from.up, DirectSimulator::GetSteps(), train.total));
+        radio->Carry(Radio::UP, radio->Wake(Radio::UP, GetNow()), duration, Time());
+    }
+    const Time arrival = GetNow() + GetLatency(route.from, route.to, train.largest);
+    return {arrival, arrival, GetNow(), train.packets, train.packets};
+}
+
+template <bool IS_PLAIN>
+FlowNetwork::Passage
+FlowNetwork::Follow(const Route& route, const Train& train)
+{
     const uint32_t from = route.from;
     const uint32_t to = route.to;
-    if (!Carries(from, to) || NetworkCuts::Drops(from, to))
-    {
-        m_nodes[from].traffic.sent += static_cast<int64_t>(train.total);
-        if (auto* radio = FindRadio(from)) // it tries all the same
-        {
-            const Time duration = TimeStep(
-                GetSendingTime(m_nodes[from].up, DirectSimulator::GetSteps(), train.total));
-            radio->Carry(Radio::UP, radio->Wake(Radio::UP, GetNow()), duration, Time());
-        }
-        const Time arrival = GetNow() + GetLatency(from, to, train.largest);
-        return {arrival, arrival, GetNow(), train.packets, train.packets};
-    }
+    const bool hasChanged = !IS_PLAIN && HasChanged();
+    const bool isOne = IS_PLAIN || train.last == train.total;
     const int64_t now = DirectSimulator::GetSteps();
     int64_t first = now;
     int64_t last = now;
@@ -251,10 +270,10 @@ FlowNetwork::Send(const Route& route, const Train& train)
     {
         const uint32_t place = route.links[i];
         Link& link = m_links[place];
-        const Change* limit = HasChanged() ? FindLimit(place, first) : nullptr;
+        const bool hasRadio = !IS_PLAIN && link.radio != 0;
+        const Change* limit = hasChanged ? FindLimit(place, first) : nullptr;
         int64_t duration = link.GetTime(train.total);
         // The last packet leaves when all before it have, or when it has come itself.
-        const bool isOne = train.last == train.total;
         int64_t earliest =
             std::max(first, isOne ? last : last + link.GetTime(train.last) - duration);
         if (limit)
@@ -264,7 +283,7 @@ FlowNetwork::Send(const Route& route, const Train& train)
         }
         const auto direction = place == m_nodes[from].up ? Radio::UP : Radio::DOWN;
         int64_t ready = earliest;
-        if (link.radio != 0)
+        if (hasRadio)
         {
             ready = m_radios[link.radio]->Wake(direction, TimeStep(ready)).GetTimeStep();
         }
@@ -289,7 +308,7 @@ FlowNetwork::Send(const Route& route, const Train& train)
         link.Reserve({start, start + duration}, now);
         int64_t delay = link.delay;
         int64_t pauses = 0; // between the packets
-        if (link.radio != 0)
+        if (hasRadio)
         {
             Radio& radio = *m_radios[link.radio];
             const Time begin = TimeStep(start);
@@ -301,12 +320,12 @@ FlowNetwork::Send(const Route& route, const Train& train)
                                : duration - link.GetTime(train.last));
             pauses = direction == Radio::UP ? radio.GetPause(before).GetTimeStep() : 0;
         }
-        if (HasChanged())
+        if (hasChanged)
         {
             delay +=
                 GetAddedDelay(place, start + GetSendingTime(place, start, train.largest) + delay);
         }
-        if (auto* causes = CauseObserver::Get())
+        if (auto* causes = IS_PLAIN ? nullptr : CauseObserver::Get())
         {
             causes->Pass(
                 {ready - earliest, start - ready, earliest + duration + pauses - last, delay},
@@ -316,7 +335,7 @@ FlowNetwork::Send(const Route& route, const Train& train)
         first += wait;
         first += (isOne ? duration : GetSendingTime(place, first, train.largest)) + delay;
         last = start + duration + pauses + delay;
-        survival *= 1 - (HasChanged() ? GetLinkLoss(place, start) : link.loss);
+        survival *= 1 - (hasChanged ? GetLinkLoss(place, start) : link.loss);
     }
     Passage passage{TimeStep(first), TimeStep(last), TimeStep(left), dropped, dropped};
     if (survival < 1 && dropped == 0)
@@ -382,14 +401,20 @@ FlowNetwork::Count(uint32_t from, uint32_t to, int64_t bytes, Time wait)
     }
     if (m_radios.size() > 1 && from != to && bytes > 0)
     {
-        if (auto* radio = FindRadio(from))
-        {
-            radio->Acknowledge(Radio::UP, wait);
-        }
-        if (auto* radio = FindRadio(to))
-        {
-            radio->Acknowledge(Radio::DOWN, wait + GetLatency(from, to, 0));
-        }
+        AcknowledgeAtRadios(from, to, wait);
+    }
+}
+
+void
+FlowNetwork::AcknowledgeAtRadios(uint32_t from, uint32_t to, const Time& wait)
+{
+    if (auto* radio = FindRadio(from))
+    {
+        radio->Acknowledge(Radio::UP, wait);
+    }
+    if (auto* radio = FindRadio(to))
+    {
+        radio->Acknowledge(Radio::DOWN, wait + GetLatency(from, to, 0));
     }
 }
 
@@ -438,18 +463,18 @@ FlowNetwork::AssignStreams(int64_t stream)
 inline int64_t
 FlowNetwork::Link::GetTime(uint64_t bytes) const
 {
-    const double time = static_cast<double>(static_cast<int64_t>(bytes)) * stepsPerByte;
-    const auto whole = static_cast<int64_t>(time);
-    return whole + (time - static_cast<double>(whole) >= 0.5 ? 1 : 0); // std::llround is a call
+    return RoundPositive(static_cast<double>(static_cast<int64_t>(bytes)) * stepsPerByte);
 }
 
 inline int64_t
 FlowNetwork::Link::FindStart(int64_t earliest, int64_t duration) const
 {
-    if (last.begin < earliest)
-    {
-        return std::max(earliest, last.end);
-    }
+    return last.begin < earliest ? std::max(earliest, last.end) : FindGap(earliest, duration);
+}
+
+int64_t
+FlowNetwork::Link::FindGap(int64_t earliest, int64_t duration) const
+{
     int64_t start = earliest;
     const auto endsBefore = [](const Busy& time, int64_t at) { return time.end <= at; };
     for (auto next = std::lower_bound(before->begin(), before->end(), earliest, endsBefore);

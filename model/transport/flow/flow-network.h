@@ -203,6 +203,7 @@ class FlowNetwork : public Object
 
         /// @return when a train that arrives at @p earliest is served
         int64_t FindStart(int64_t earliest, int64_t duration) const;
+        int64_t FindGap(int64_t earliest, int64_t duration) const; //!< if the last one is later
         void Reserve(const Busy& time, int64_t now);
         void ReserveBeside(const Busy& time, int64_t now); //!< the last one, which is not over
     };
@@ -230,6 +231,14 @@ class FlowNetwork : public Object
     };
 
     static constexpr uint32_t UNLIMITED = UINT32_MAX;
+
+    /// Follows a train through its links.
+    /// @tparam IS_PLAIN it is one packet, and there is no radio, degradation or CauseObserver
+    template <bool IS_PLAIN>
+    Passage Follow(const Route& route, const Train& train);
+
+    Passage SendInVain(const Route& route, const Train& train); //!< as its way is down or cut
+    void AcknowledgeAtRadios(uint32_t from, uint32_t to, const Time& wait); //!< see Count
 
     /// @return the change of @p link if it limits the rate at the time @p at; else null.
     const Change* FindLimit(uint32_t link, int64_t at) const;

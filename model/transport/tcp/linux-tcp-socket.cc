@@ -6,8 +6,9 @@
 
 #include "linux-tcp-socket.h"
 
-#include "ns3/cell-station.h"
 #include "ns3/cause-observer.h"
+#include "ns3/cell-station.h"
+#include "ns3/direct-simulator.h"
 #include "ns3/network-cuts.h"
 #include "ns3/node.h"
 #include "ns3/ns3-compatibility.h"
@@ -89,19 +90,6 @@ LinuxTcpSocket::GetSynTimeout(uint32_t before)
     return Seconds(before > LINEAR_SYNS ? uint64_t{1} << (before - LINEAR_SYNS) : 1);
 }
 
-uint32_t
-LinuxTcpSocket::GetTunedSendBuffer(uint32_t window, uint32_t segmentSize)
-{
-    // Linux, tcp_sndbuf_expand: twice the window, where a segment takes the next power of two above
-    // itself, its headers and its description, and 256 B more. The largest is tcp_wmem's.
-    constexpr uint32_t FIRST = 10;
-    constexpr uint32_t LARGEST = 4'194'304; //!< [B]
-    constexpr uint32_t HEADERS = 320 + 320; //!< [B] MAX_TCP_HEADER, skb_shared_info
-    const uint32_t memory = 1U << (32 - __builtin_clz(segmentSize + HEADERS - 1));
-    const uint64_t room = uint64_t{2} * std::max(window, FIRST) * (memory + 256);
-    return static_cast<uint32_t>(std::min<uint64_t>(room, LARGEST));
-}
-
 void
 LinuxTcpSocket::TuneSendBuffer()
 {
@@ -175,7 +163,7 @@ LinuxTcpSocket::SendDataPacket(SequenceNumber32 seq, uint32_t maxSize, bool with
     {
         m_highTxAck = std::max(m_highTxAck, m_tcb->m_rxBuffer->NextRxSequence());
     }
-    m_lastSent = Simulator::Now();
+    m_lastSent = GetNow();
     if (!isNew || !m_flights.empty())
     {
         const auto isSame = [&](const SentSegment& flight) { return flight.begin == seq; };
@@ -265,7 +253,7 @@ LinuxTcpSocket::AvailableWindow() const
             return 0;
         }
     }
-    const uint32_t used = CountInFlight();
+    const uint32_t used = CountInFlight(inFlight);
     // ns-3's recovery counts bytes, and may leave less than one segment.
     const uint32_t allowed = std::max(m_tcb->GetCwndInSegments(), 1U);
     const uint32_t congestion = used < allowed ? (allowed - used) * m_tcb->m_segmentSize : 0;
@@ -307,7 +295,7 @@ LinuxTcpSocket::EstimateRtt(const TcpHeader& header)
     {
         // RFC 7323, section 4.1; Linux, tcp_ack_update_rtt.
         m_history.clear();
-        m_history.emplace_back(head, acked - head, Simulator::Now());
+        m_history.emplace_back(head, acked - head, GetNow());
     }
     else if (!hasSample)
     {
@@ -324,8 +312,7 @@ bool
 LinuxTcpSocket::IsOfFirstSending(SequenceNumber32 begin) const
 {
     return std::any_of(m_flights.begin(), m_flights.end(), [&](const SentSegment& flight) {
-        return flight.isAgain && flight.begin == begin &&
-               Simulator::Now() - flight.sent < m_tcb->m_minRtt;
+        return flight.isAgain && flight.begin == begin && GetNow() - flight.sent < m_tcb->m_minRtt;
     });
 }
 
@@ -394,7 +381,7 @@ LinuxTcpSocket::GetReorderingWait(const TcpHeader& header) const
     }
     // Lost is what was sent a round trip and the wait ago; the segment that has just arrived was
     // sent a round trip ago.
-    Time missingSent = Simulator::Now();
+    Time missingSent = GetNow();
     Time arrivedSent;
     for (const auto& sending : m_history)
     {
@@ -421,12 +408,12 @@ void
 LinuxTcpSocket::TakeAck(Ptr<Packet> packet, const TcpHeader& header)
 {
     const uint32_t window = m_tcb->m_cWnd;
-    const uint32_t used = CountInFlight() * m_tcb->m_segmentSize;
+    const uint32_t used = CountInFlight(BytesInFlight()) * m_tcb->m_segmentSize;
     const bool isSlowStart = window < m_tcb->m_ssThresh;
     const bool isRecovering = m_tcb->m_congState == TcpSocketState::CA_RECOVERY;
     const auto head = m_txBuffer->HeadSequence();
     const uint32_t rest = m_bytesAckedNotProcessed;
-    const Time arrived = TakeArrived(header);
+    const Time arrived = m_flights.empty() ? Time() : TakeArrived(header);
     const bool isProbed = head < m_probedUpTo;
     TcpSocketBase::ReceivedAck(packet, header);
     SendLostAgain(arrived);
@@ -512,7 +499,7 @@ Time
 LinuxTcpSocket::TakeArrived(const TcpHeader& header)
 {
     TcpOptionSack::SackList blocks;
-    if (!m_flights.empty() && header.HasOption(TcpOption::SACK))
+    if (header.HasOption(TcpOption::SACK))
     {
         blocks = DynamicCast<const TcpOptionSack>(header.GetOption(TcpOption::SACK))->GetSackList();
     }
@@ -534,9 +521,10 @@ LinuxTcpSocket::TakeArrived(const TcpHeader& header)
 void
 LinuxTcpSocket::SendLostAgain(Time arrived)
 {
-    if (!m_endPoint && !m_endPoint6)
+    // The program may have closed the socket while it read the data.
+    if (m_flights.empty() || (!m_endPoint && !m_endPoint6))
     {
-        return; // the program has closed the socket while it read the data
+        return;
     }
     std::vector<SentSegment> lost;
     const auto isLost = [&](const SentSegment& flight) {
@@ -563,13 +551,16 @@ LinuxTcpSocket::CountSegments(SequenceNumber32 begin, SequenceNumber32 end) cons
 }
 
 uint32_t
-LinuxTcpSocket::CountInFlight() const
+LinuxTcpSocket::CountInFlight(uint32_t bytes) const
 {
+    if (bytes == 0)
+    {
+        return 0;
+    }
     const auto head = m_txBuffer->HeadSequence();
     const auto end = m_tcb->m_highTxMark.Get();
     const uint64_t all = std::max<uint64_t>(end - head, 1);
-    return static_cast<uint32_t>((CountSegments(head, end) * uint64_t{BytesInFlight()} + all - 1) /
-                                 all);
+    return static_cast<uint32_t>((CountSegments(head, end) * uint64_t{bytes} + all - 1) / all);
 }
 
 bool
@@ -597,7 +588,7 @@ LinuxTcpSocket::RestartWindow()
     // least the initial one.
     const uint32_t least = std::min(GetInitialCwnd() * m_tcb->m_segmentSize, m_tcb->m_cWnd.Get());
     uint32_t window = m_tcb->m_cWnd;
-    Time idle = Simulator::Now() - m_lastSent - m_rto;
+    Time idle = GetNow() - m_lastSent - m_rto;
     if (idle.IsStrictlyPositive())
     {
         m_tcb->m_ssThresh = std::max(m_tcb->m_ssThresh.Get(), window / 4 * 3);
@@ -607,7 +598,7 @@ LinuxTcpSocket::RestartWindow()
         window /= 2;
     }
     m_tcb->m_cWnd = std::max(window, least);
-    m_lastSent = Simulator::Now(); // several messages of this instant end one pause
+    m_lastSent = GetNow(); // several messages of this instant end one pause
 }
 
 bool
@@ -627,11 +618,10 @@ LinuxTcpSocket::AwaitProbe()
     }
     // RFC 8985, section 7.2: the acknowledgement of a single segment may be delayed.
     const bool isSingle = m_lastBegin == m_txBuffer->HeadSequence();
-    m_probeAt = Simulator::Now() + m_rtt->GetEstimate() * 2 + (isSingle ? m_minRto : Time());
+    m_probeAt = GetNow() + m_rtt->GetEstimate() * 2 + (isSingle ? m_minRto : Time());
     if (m_probe.IsExpired())
     {
-        m_probe =
-            Simulator::Schedule(m_probeAt - Simulator::Now(), &LinuxTcpSocket::CheckProbe, this);
+        m_probe = Simulator::Schedule(m_probeAt - GetNow(), &LinuxTcpSocket::CheckProbe, this);
     }
 }
 
@@ -642,10 +632,9 @@ LinuxTcpSocket::CheckProbe()
     {
         return;
     }
-    if (Simulator::Now() < m_probeAt)
+    if (GetNow() < m_probeAt)
     {
-        m_probe =
-            Simulator::Schedule(m_probeAt - Simulator::Now(), &LinuxTcpSocket::CheckProbe, this);
+        m_probe = Simulator::Schedule(m_probeAt - GetNow(), &LinuxTcpSocket::CheckProbe, this);
         return;
     }
     Probe();

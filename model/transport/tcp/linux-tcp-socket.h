@@ -9,6 +9,7 @@
 
 #include "ns3/tcp-socket-base.h"
 
+#include <algorithm>
 #include <vector>
 
 namespace ns3
@@ -159,7 +160,8 @@ class LinuxTcpSocket : public TcpSocketBase
 
     /// @return how many segments are under way: those sent, without the share of them that the
     /// peer has or that is lost (Linux, tcp_packets_in_flight).
-    uint32_t CountInFlight() const;
+    /// @param bytes BytesInFlight
+    uint32_t CountInFlight(uint32_t bytes) const;
 
     /// @return whether most of what is under way still waits at the node's own link. The congestion
     /// window does not hold it up then (Linux, tcp_small_queue_check, tcp_is_cwnd_limited).
@@ -187,6 +189,19 @@ class LinuxTcpSocket : public TcpSocketBase
     bool m_hasNagle{false};      //!< TCP_NODELAY is not set
     bool m_tunesSendBuffer{false};
 };
+
+inline uint32_t
+LinuxTcpSocket::GetTunedSendBuffer(uint32_t window, uint32_t segmentSize)
+{
+    // Linux, tcp_sndbuf_expand: twice the window, where a segment takes the next power of two above
+    // itself, its headers and its description, and 256 B more. The largest is tcp_wmem's.
+    constexpr uint32_t FIRST = 10;
+    constexpr uint32_t LARGEST = 4'194'304; //!< [B]
+    constexpr uint32_t HEADERS = 320 + 320; //!< [B] MAX_TCP_HEADER, skb_shared_info
+    const uint32_t memory = 1U << (32 - __builtin_clz(segmentSize + HEADERS - 1));
+    const uint64_t room = uint64_t{2} * std::max(window, FIRST) * (memory + 256);
+    return static_cast<uint32_t>(std::min<uint64_t>(room, LARGEST));
+}
 
 } // namespace iotledger
 } // namespace ns3
