@@ -39,7 +39,8 @@ MessageAssembler::Add(const uint8_t* data, std::size_t size)
 {
     while (size > 0 && !m_malformed)
     {
-        const std::size_t taken = TakePart(data, size);
+        const std::size_t whole = TakeShort(data, size);
+        const std::size_t taken = whole > 0 ? whole : TakePart(data, size);
         data += taken;
         size -= taken;
     }
@@ -102,6 +103,23 @@ bool
 MessageAssembler::IsMalformed() const
 {
     return m_malformed;
+}
+
+std::size_t
+MessageAssembler::TakeShort(const uint8_t* data, std::size_t size)
+{
+    if (!m_head.empty() || m_size > 0)
+    {
+        return 0;
+    }
+    const auto extent = m_framing->Measure(data, std::min(size, m_framing->GetHeaderLimit()));
+    if (extent.verdict != MessageFraming::Verdict::KNOWN || extent.size > size ||
+        extent.size >= MIN_ZERO_RUN)
+    {
+        return 0;
+    }
+    m_messages.emplace_back(std::string_view(reinterpret_cast<const char*>(data), extent.size));
+    return extent.size;
 }
 
 std::size_t

@@ -47,6 +47,9 @@ class MessageAssembler
     bool IsMalformed() const;
 
   private:
+    /// Takes a short message that begins at @p data, if it is whole. @return its size, or 0
+    std::size_t TakeShort(const uint8_t* data, std::size_t size);
+
     /// Takes bytes of the current message, and none beyond its end. @return how many.
     std::size_t TakePart(const uint8_t* data, std::size_t size);
     void Append(const uint8_t* data, std::size_t size);

@@ -27,10 +27,6 @@ namespace
 bool
 IsIntact(Ptr<const Packet> segment, const Ipv4Header& header)
 {
-    if (!Node::ChecksumEnabled())
-    {
-        return true;
-    }
     constexpr uint8_t TCP = 6; //!< in an IP header; ns-3's constant moves from release to release
     TcpHeader tcp;
     tcp.EnableChecksums();
@@ -56,6 +52,10 @@ IndexedTcpL4Protocol::Receive(Ptr<Packet> packet,
                               const Ipv4Header& header,
                               Ptr<Ipv4Interface> incomingInterface)
 {
+    if (!m_hasChecksums)
+    {
+        m_hasChecksums = Node::ChecksumEnabled();
+    }
     uint8_t tcp[14]; // the header up to its flags: RFC 9293, section 3.1
     if (packet->CopyData(tcp, sizeof(tcp)) == sizeof(tcp))
     {
@@ -68,7 +68,7 @@ IndexedTcpL4Protocol::Receive(Ptr<Packet> packet,
         }
         // Segments that are not intact are left to ns-3's TCP, which drops them.
         if (found != m_sockets.end() && found->second->IsOpenAt(header.GetDestination()) &&
-            IsIntact(packet, header))
+            (!*m_hasChecksums || IsIntact(packet, header)))
         {
             // The connection may end, and its socket die, while it takes the segment.
             Ptr<IndexedTcpSocket> socket = found->second;

@@ -10,6 +10,7 @@
 #include "ns3/tcp-l4-protocol.h"
 
 #include <cstdint>
+#include <optional>
 #include <unordered_map>
 
 namespace ns3
@@ -51,6 +52,9 @@ class IndexedTcpL4Protocol : public TcpL4Protocol
     static uint64_t MakeKey(Ipv4Address peer, uint16_t peerPort, uint16_t localPort);
 
     std::unordered_map<uint64_t, IndexedTcpSocket*> m_sockets; //!< by MakeKey
+
+    /// Node::ChecksumEnabled as of the first segment, because ns-3 takes long to look it up.
+    std::optional<bool> m_hasChecksums;
 };
 
 } // namespace iotledger

@@ -181,7 +181,8 @@ IpSwitch::MakeKey(const uint8_t* bytes, std::size_t size)
     Key key{0, 0};
     for (std::size_t i = 0; i < size; ++i)
     {
-        key.at(i / 8) = key.at(i / 8) << 8 | bytes[i];
+        uint64_t& half = i < 8 ? key.first : key.second;
+        half = half << 8 | bytes[i];
     }
     return key;
 }

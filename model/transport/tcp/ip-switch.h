@@ -57,7 +57,7 @@ class IpSwitch : public Object
     void DoDispose() override;
 
   private:
-    using Key = std::array<uint64_t, 2>; //!< an address as a number, its high half first
+    using Key = std::pair<uint64_t, uint64_t>; //!< an address as a number, its high half first
     using Ports = std::vector<std::pair<Key, Ptr<NetDevice>>>;
 
     struct Degradation
