@@ -1214,7 +1214,7 @@ MqttBroker::TakePublish(MqttConnection& from,
 }
 
 MqttMessagePtr
-MqttBroker::MakeMessage(MqttPublish publish, const MqttSession* testator) const
+MqttBroker::MakeMessage(MqttPublish&& publish, const MqttSession* testator) const
 {
     if (auto* observer = m_dispatcher.GetRouter().GetObserver(); observer && !publish.copy)
     {

@@ -73,7 +73,7 @@ MqttClientSession::Publish(MqttPublish publish, Done sent, Answered answered)
     NS_ASSERT_MSG(IsMqttTopicName(publish.topic), "not a topic name: " << publish.topic);
     NS_ASSERT_MSG(publish.qos <= 2, "QoS " << +publish.qos);
     auto& line = publish.qos > 0 ? m_open.Edit().messages : m_others;
-    line.push_back({std::move(publish), std::move(sent), std::move(answered), m_places++});
+    line.emplace_back(std::move(publish), std::move(sent), std::move(answered), m_places++);
     if (auto* causes = CauseObserver::Get())
     {
         causes->Hold({&line.back()});
@@ -83,13 +83,13 @@ MqttClientSession::Publish(MqttPublish publish, Done sent, Answered answered)
 void
 MqttClientSession::Subscribe(MqttSubscribe subscribe, Answered answered)
 {
-    m_others.push_back({std::move(subscribe), nullptr, std::move(answered), m_places++});
+    m_others.emplace_back(std::move(subscribe), nullptr, std::move(answered), m_places++);
 }
 
 void
 MqttClientSession::Unsubscribe(MqttUnsubscribe unsubscribe, Answered answered)
 {
-    m_others.push_back({std::move(unsubscribe), nullptr, std::move(answered), m_places++});
+    m_others.emplace_back(std::move(unsubscribe), nullptr, std::move(answered), m_places++);
 }
 
 uint32_t
@@ -313,7 +313,7 @@ MqttClientSession::Save() const
     open.received = m_open->received;
     for (const auto& waiting : m_open->messages)
     {
-        open.messages.push_back({waiting.packet, nullptr, nullptr, waiting.place});
+        open.messages.emplace_back(waiting.packet, nullptr, nullptr, waiting.place);
     }
     for (const auto& [id, sent] : m_open->sent)
     {

@@ -130,6 +130,15 @@ class MqttClientSession
   private:
     struct Waiting
     {
+        template <typename Packet>
+        Waiting(Packet&& what, Done&& whenSent, Answered&& whenAnswered, uint32_t number)
+            : packet(std::forward<Packet>(what)),
+              sent(std::move(whenSent)),
+              answered(std::move(whenAnswered)),
+              place(number)
+        {
+        }
+
         std::variant<MqttPublish, MqttSubscribe, MqttUnsubscribe> packet;
         Done sent;
         Answered answered;

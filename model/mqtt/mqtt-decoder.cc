@@ -22,6 +22,9 @@ namespace iotledger
 namespace
 {
 
+/// Always has a value. It is the type of the result, so that a packet is not moved into that.
+using Decoded = std::optional<MqttPacket>;
+
 /// Reads a reason code of a packet of this @p type (table 2-1).
 MqttReasonCode
 DecodeReasonCode(MqttBodyReader& body, uint8_t type)
@@ -62,7 +65,7 @@ CheckConnectFlags(MqttBodyReader& body, uint8_t flags)
                  "a password without a user name [MQTT 3.1.1: MQTT-3.1.2-22]");
 }
 
-MqttPacket
+Decoded
 DecodeConnect(MqttBodyReader& body)
 {
     MqttConnect packet;
@@ -110,7 +113,7 @@ DecodeConnect(MqttBodyReader& body)
     return packet;
 }
 
-MqttPacket
+Decoded
 DecodeConnack(MqttBodyReader& body)
 {
     MqttConnack packet;
@@ -134,11 +137,11 @@ DecodeConnack(MqttBodyReader& body)
     return packet;
 }
 
-MqttPacket
+Decoded
 DecodePublish(MqttBodyReader& body)
 {
-    MqttPacket decoded(std::in_place_type<MqttPublish>);
-    auto& packet = std::get<MqttPublish>(decoded);
+    Decoded decoded(std::in_place, std::in_place_type<MqttPublish>);
+    auto& packet = std::get<MqttPublish>(*decoded);
     packet.retain = body.GetFlags() & 0x01;
     packet.qos = body.GetFlags() >> 1 & 0x03;
     packet.dup = body.GetFlags() & 0x08;
@@ -166,7 +169,7 @@ DecodePublish(MqttBodyReader& body)
 
 /// 3.4 to 3.7: PUBACK, PUBREC, PUBREL, PUBCOMP.
 template <typename T, MqttPropertyHolder HOLDER>
-MqttPacket
+Decoded
 DecodeAck(MqttBodyReader& body)
 {
     T packet;
@@ -220,7 +223,7 @@ DecodeOptions(MqttBodyReader& body, MqttSubscription& subscription)
                  MqttReasonCode::PROTOCOL_ERROR);
 }
 
-MqttPacket
+Decoded
 DecodeSubscribe(MqttBodyReader& body)
 {
     MqttSubscribe packet;
@@ -242,7 +245,7 @@ DecodeSubscribe(MqttBodyReader& body)
     return packet;
 }
 
-MqttPacket
+Decoded
 DecodeSuback(MqttBodyReader& body)
 {
     MqttSuback packet;
@@ -262,7 +265,7 @@ DecodeSuback(MqttBodyReader& body)
     return packet;
 }
 
-MqttPacket
+Decoded
 DecodeUnsubscribe(MqttBodyReader& body)
 {
     MqttUnsubscribe packet;
@@ -281,7 +284,7 @@ DecodeUnsubscribe(MqttBodyReader& body)
     return packet;
 }
 
-MqttPacket
+Decoded
 DecodeUnsuback(MqttBodyReader& body)
 {
     MqttUnsuback packet;
@@ -300,13 +303,13 @@ DecodeUnsuback(MqttBodyReader& body)
 }
 
 template <typename T>
-MqttPacket
+Decoded
 DecodeEmpty(MqttBodyReader& /* body */)
 {
     return T{};
 }
 
-MqttPacket
+Decoded
 DecodeDisconnect(MqttBodyReader& body)
 {
     MqttDisconnect packet;
@@ -321,7 +324,7 @@ DecodeDisconnect(MqttBodyReader& body)
     return packet;
 }
 
-MqttPacket
+Decoded
 DecodeAuth(MqttBodyReader& body)
 {
     MqttAuth packet;
@@ -343,7 +346,7 @@ constexpr uint8_t ANY_FLAGS = 0xff;
 struct PacketRow
 {
     uint8_t flags;
-    MqttPacket (*decode)(MqttBodyReader& body); // null: reserved
+    Decoded (*decode)(MqttBodyReader& body); // null: reserved
 };
 
 constexpr std::array<PacketRow, 16> PACKETS{{
@@ -369,17 +372,17 @@ constexpr std::array<PacketRow, 16> PACKETS{{
 std::size_t
 MeasureHeader(const SharedBytes& bytes)
 {
-    std::array<uint8_t, MqttFraming::HEADER_LIMIT> start{};
-    std::size_t size = 0;
-    while (size < std::min<uint64_t>(bytes.GetSize(), start.size()) &&
-           (size < 2 || (start[size - 1] & 0x80) != 0))
+    uint64_t remaining = 0;
+    for (std::size_t i = 1; i < std::min<uint64_t>(bytes.GetSize(), MqttFraming::HEADER_LIMIT); ++i)
     {
-        start[size] = bytes[size];
-        ++size;
+        const uint8_t byte = bytes[i];
+        remaining |= uint64_t{byte & 0x7fU} << (7 * (i - 1));
+        if ((byte & 0x80) == 0)
+        {
+            return i + 1 + remaining == bytes.GetSize() ? i + 1 : 0;
+        }
     }
-    const auto extent = MqttFraming().Measure(start.data(), size);
-    const bool isKnown = extent.verdict == MessageFraming::Verdict::KNOWN;
-    return isKnown && extent.size == bytes.GetSize() ? size : 0;
+    return 0;
 }
 
 /// @return the packet behind a fixed header that is in order. @param header [B] its size

@@ -228,10 +228,18 @@ MqttDeliveryQueue::Prepare(FanOut& fanOut, MqttRecipient& recipient)
             MqttCopy::Report(expired.copy, MqttCopy::Step::EXPIRED);
             m_handlers.dropped(session->clientId, *expired.message);
         }
-        MqttDelivery delivery{fanOut.message, recipient.qos, recipient.retain, false, 0, {}};
-        delivery.identifiers = recipient.identifiers;
-        delivery.group = recipient.group;
-        delivery.copy = recipient.copy;
+        MqttDelivery delivery{fanOut.message,
+                              recipient.qos,
+                              recipient.retain,
+                              false,
+                              0,
+                              recipient.identifiers,
+                              recipient.group,
+                              recipient.copy};
+        if (delivery.qos > 0)
+        {
+            m_sessions.NoteReceiver(*session);
+        }
         const std::size_t unsent =
             connection && delivery.qos == 0 ? connection->unsent.Count(*connection->channel) : 0;
         const auto verdict = session->outbox.Offer(delivery, connection, unsent);

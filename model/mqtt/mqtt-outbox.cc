@@ -34,26 +34,6 @@ MqttOutbox::SetLimits(const Limits& limits)
 }
 
 void
-MqttOutbox::JoinOnFirstUse(std::vector<MqttSlotId>& users, MqttSlotId session)
-{
-    m_users = &users;
-    m_session = session;
-    if (m_kept.IsEdited())
-    {
-        JoinUsers();
-    }
-}
-
-void
-MqttOutbox::JoinUsers()
-{
-    if (m_users)
-    {
-        std::exchange(m_users, nullptr)->push_back(m_session);
-    }
-}
-
-void
 MqttOutbox::SetReceiveMaximum(std::optional<uint16_t> maximum)
 {
     m_receiveMaximum = maximum;
@@ -80,7 +60,6 @@ MqttOutbox::Offer(MqttDelivery& delivery, bool isConnected, std::size_t unsent)
         const bool isFull = m_limits.queued != 0 && unsent >= m_limits.queued;
         return !isConnected ? Verdict::MISSED : isFull ? Verdict::DROPPED : Verdict::SEND;
     }
-    JoinUsers();
     if (isConnected && m_kept->queue.empty() && HasWindow())
     {
         PutInFlight(delivery);

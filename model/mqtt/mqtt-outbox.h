@@ -63,10 +63,6 @@ class MqttOutbox
 
     void SetLimits(const Limits& limits);
 
-    /// Has the outbox add @p session to @p users, once, when it first gets a message of QoS 1 or 2.
-    /// If it has one already, that is now.
-    void JoinOnFirstUse(std::vector<MqttSlotId>& users, MqttSlotId session);
-
     /// Sets how many messages of QoS 1 and 2 the client takes at a time (3.1.2.11.3), which then
     /// holds instead of Limits::inFlight. Nothing: it has not said so.
     void SetReceiveMaximum(std::optional<uint16_t> maximum);
@@ -130,7 +126,6 @@ class MqttOutbox
         uint64_t queuedBytes{0}; //!< [B] of payloads in the queue
     };
 
-    void JoinUsers();
     std::size_t GetWindow() const; //!< how many messages may be in flight
     bool HasWindow() const;
     bool HasRoom(uint64_t bytes, bool isConnected) const;
@@ -146,8 +141,6 @@ class MqttOutbox
     std::optional<uint16_t> m_receiveMaximum;
     uint32_t m_released{0}; //!< waiting messages that the last acknowledgement lets go
     Seldom<Kept> m_kept;
-    std::vector<MqttSlotId>* m_users{nullptr}; //!< null: it has joined them, or need not
-    MqttSlotId m_session;
 };
 
 } // namespace iotledger

@@ -16,16 +16,16 @@ namespace iotledger
 void
 MqttProperties::Add(MqttPropertyId id, Value value)
 {
-    m_entries.push_back({id, std::move(value)});
+    m_entries.Edit().push_back({id, std::move(value)});
 }
 
 void
 MqttProperties::Set(MqttPropertyId id, Value value)
 {
-    const auto entry = std::find_if(m_entries.begin(), m_entries.end(), [id](const Entry& e) {
-        return e.id == id;
-    });
-    if (entry == m_entries.end())
+    auto& entries = m_entries.Edit();
+    const auto entry =
+        std::find_if(entries.begin(), entries.end(), [id](const Entry& e) { return e.id == id; });
+    if (entry == entries.end())
     {
         Add(id, std::move(value));
     }
@@ -38,16 +38,22 @@ MqttProperties::Set(MqttPropertyId id, Value value)
 void
 MqttProperties::Remove(MqttPropertyId id)
 {
-    m_entries.erase(std::remove_if(m_entries.begin(),
-                                   m_entries.end(),
-                                   [id](const Entry& entry) { return entry.id == id; }),
-                    m_entries.end());
+    if (Has(id))
+    {
+        auto& entries = m_entries.Edit();
+        const auto isThis = [id](const Entry& entry) { return entry.id == id; };
+        entries.erase(std::remove_if(entries.begin(), entries.end(), isThis), entries.end());
+    }
 }
 
 const MqttProperties::Entry*
 MqttProperties::Find(MqttPropertyId id) const
 {
-    for (const auto& entry : m_entries)
+    if (IsEmpty())
+    {
+        return nullptr;
+    }
+    for (const auto& entry : *m_entries)
     {
         if (entry.id == id)
         {
@@ -66,7 +72,7 @@ MqttProperties::Has(MqttPropertyId id) const
 std::size_t
 MqttProperties::Count(MqttPropertyId id) const
 {
-    return std::count_if(m_entries.begin(), m_entries.end(), [id](const Entry& entry) {
+    return std::count_if(m_entries->begin(), m_entries->end(), [id](const Entry& entry) {
         return entry.id == id;
     });
 }
@@ -96,13 +102,13 @@ MqttProperties::FindBinary(MqttPropertyId id) const
 bool
 MqttProperties::IsEmpty() const
 {
-    return m_entries.empty();
+    return !m_entries.IsEdited() || m_entries->empty();
 }
 
 const std::vector<MqttProperties::Entry>&
 MqttProperties::GetEntries() const
 {
-    return m_entries;
+    return *m_entries;
 }
 
 } // namespace iotledger

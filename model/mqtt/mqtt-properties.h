@@ -7,6 +7,7 @@
 #ifndef MQTT_PROPERTIES_H
 #define MQTT_PROPERTIES_H
 
+#include "ns3/seldom.h"
 #include "ns3/shared-bytes.h"
 
 #include <cstdint>
@@ -57,7 +58,7 @@ enum class MqttPropertyId : uint8_t
  * @ingroup iot-ledger
  * @brief The properties of one packet, in their order on the wire.
  *
- * Most packets carry none; an empty object takes no more memory than three pointers. Integers of
+ * Most packets carry none; an empty object takes no more memory than a pointer. Integers of
  * every width are uint32_t here; user properties are pairs of name and value.
  *
  * Source: MQTT Version 5.0, 2.2.2.
@@ -101,7 +102,7 @@ class MqttProperties
   private:
     const Entry* Find(MqttPropertyId id) const;
 
-    std::vector<Entry> m_entries;
+    Seldom<std::vector<Entry>> m_entries;
 };
 
 } // namespace iotledger

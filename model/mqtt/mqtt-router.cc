@@ -27,15 +27,15 @@ MakeRecipient(const MqttPublish& publish,
               MqttTopicTree::Match& match,
               const Ptr<MqttCopy>& copy)
 {
-    MqttRecipient recipient{session.id,
-                            std::min(publish.qos, match.qos),
-                            match.retainAsPublished && publish.retain,
-                            false,
-                            0,
-                            std::move(match.identifiers)};
-    recipient.group = match.group;
-    recipient.copy = copy;
-    return recipient;
+    return {session.id,
+            std::min(publish.qos, match.qos),
+            match.retainAsPublished && publish.retain,
+            false,
+            0,
+            std::move(match.identifiers),
+            {},
+            match.group,
+            copy};
 }
 
 /// @return the event loop that delivers to @p session: its connection's. If the client is away, any

@@ -108,7 +108,7 @@ MqttSessions::Restore(const MqttSession& saved)
     session.isCleanStart = saved.isCleanStart;
     session.expiry = saved.expiry;
     session.outbox = saved.outbox;
-    session.outbox.JoinOnFirstUse(*m_receivers, session.id);
+    NoteReceiver(session);
     session.incoming = saved.incoming;
     Leave(session);
     return session;
@@ -157,7 +157,7 @@ MqttSessions::Clear()
     CancelEvents();
     m_clients.clear();
     m_sessions.Clear();
-    m_receivers->clear();
+    m_receivers.clear();
 }
 
 uint32_t
@@ -197,9 +197,18 @@ const std::vector<MqttSlotId>&
 MqttSessions::GetReceivers() const
 {
     const auto hasEnded = [this](MqttSlotId id) { return !Find(id); };
-    auto& all = *m_receivers;
-    all.erase(std::remove_if(all.begin(), all.end(), hasEnded), all.end());
-    return all;
+    m_receivers.erase(std::remove_if(m_receivers.begin(), m_receivers.end(), hasEnded),
+                      m_receivers.end());
+    return m_receivers;
+}
+
+void
+MqttSessions::NoteReceiver(MqttSession& session) const
+{
+    if (!std::exchange(session.isReceiver, true))
+    {
+        m_receivers.push_back(session.id);
+    }
 }
 
 MqttSession&
@@ -207,8 +216,7 @@ MqttSessions::Add(const std::string& clientId)
 {
     MqttSession& session = m_sessions.Add();
     session.clientId = clientId;
-    session.outbox.JoinOnFirstUse(*m_receivers, session.id);
-    m_clients[clientId] = &session;
+    m_clients[session.clientId] = &session;
     return session;
 }
 

@@ -18,6 +18,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <unordered_map>
 #include <vector>
 
@@ -53,12 +54,13 @@ struct MqttSession
     MqttConnection* connection{nullptr}; //!< null: not connected
     bool isV5{false};                    //!< its client's version, as it last connected
     bool isCleanStart{true};             //!< its client's last CONNECT asked for a new session
+    bool isResumed{false};               //!< its client has connected again and resumes it
+    bool isReceiver{false};              //!< see MqttSessions::NoteReceiver
     uint32_t expiry{0};                  //!< how long it outlives its connection [s]
     MqttOutbox outbox;
     /// Messages of QoS 2 that wait for PUBREL, by packet id (4.3.3, method B). Never iterated.
     std::unordered_map<uint16_t, MqttMessagePtr> incoming;
     std::optional<MqttWill> will;
-    bool isResumed{false}; //!< its client has connected again and resumes it
     EventId willEvent;     //!< publishes the will when its delay is over
     EventId expiryEvent;   //!< ends the session
 };
@@ -111,6 +113,11 @@ class MqttSessions
     void CancelEvents(); //!< cancels the timers of wills and of expiry
     void Clear();
     uint32_t GetCount() const;
+
+    /// Call it when the outbox of @p session is offered a message of QoS 1 or 2. The next two
+    /// methods look only at such sessions, and not at those of mere publishers.
+    void NoteReceiver(MqttSession& session) const;
+
     MqttHeld GetQueued() const; //!< messages that wait for clients, or for being acknowledged
 
     /// @return the age of the oldest message that waits for a connected client.
@@ -122,16 +129,14 @@ class MqttSessions
     void PublishWill(MqttSession& session);
     void End(MqttSession& session);
 
-    /// @return the sessions whose outboxes have held messages. Those of mere publishers never do.
-    const std::vector<MqttSlotId>& GetReceivers() const;
+    const std::vector<MqttSlotId>& GetReceivers() const; //!< @return those of NoteReceiver
 
     Handlers m_handlers;
     MqttSlots<MqttSession> m_sessions;
-    std::unordered_map<std::string, MqttSession*> m_clients; //!< never iterated
+    /// By the clientId that the session holds. Never iterated.
+    std::unordered_map<std::string_view, MqttSession*> m_clients;
     uint64_t m_idsMadeUp{0};
-
-    /// Some may have ended. The outboxes point to it, so it stays in place if this object moves.
-    std::shared_ptr<std::vector<MqttSlotId>> m_receivers{new std::vector<MqttSlotId>()};
+    mutable std::vector<MqttSlotId> m_receivers; //!< some may have ended
 };
 
 } // namespace iotledger

@@ -8,7 +8,6 @@
 
 #include "ns3/assert.h"
 #include "ns3/mqtt-string.h"
-#include "ns3/mqtt-topic-levels.h"
 
 #include <algorithm>
 #include <utility>
@@ -175,16 +174,21 @@ MqttTopicTree::Remove(const Place& place)
 const std::vector<const MqttTopicTree::Node*>&
 MqttTopicTree::FindFilters(std::string_view topic) const
 {
-    /// A node that the search has reached, and the levels of the topic that come after it.
-    struct Branch
+    m_found.clear();
+    if (m_subscriptions > 0) // most trees of plug-ins and of shared subscriptions have none
     {
-        const Node* node; // null: no filter goes this way
-        MqttTopicLevels rest;
-        bool isFound; // a filter ends here
-    };
-
-    std::vector<Branch> wildcards; // a stack: the last branch is searched first
-    const auto follow = [&](Branch branch) {
+        m_branches.push_back({&m_nodes.front(), MqttTopicLevels(topic), false});
+    }
+    while (!m_branches.empty())
+    {
+        Branch branch = m_branches.back();
+        m_branches.pop_back();
+        const auto addWildcard = [this, &branch](std::string_view wildcard, bool endsFilter) {
+            if (const Node* child = FindChild(*branch.node, wildcard))
+            {
+                m_branches.push_back({child, branch.rest, endsFilter});
+            }
+        };
         auto& [node, rest, isFound] = branch;
         while (node && !isFound && rest.HasNext())
         {
@@ -192,8 +196,8 @@ MqttTopicTree::FindFilters(std::string_view topic) const
             // 4.7.2: a filter that starts with a wildcard matches no topic that starts with $.
             if (node->wildcards > 0 && (node->parent || topic.front() != '$'))
             {
-                wildcards.push_back({FindChild(*node, MqttTopicLevels::ANY_REMAINING), rest, true});
-                wildcards.push_back({FindChild(*node, MqttTopicLevels::ANY), rest, false});
+                addWildcard(MqttTopicLevels::ANY_REMAINING, true);
+                addWildcard(MqttTopicLevels::ANY, false);
             }
             node = FindChild(*node, level);
         }
@@ -203,21 +207,8 @@ MqttTopicTree::FindFilters(std::string_view topic) const
         }
         if (node && !isFound && node->wildcards > 0) // 4.7.1.2: # includes the parent level
         {
-            wildcards.push_back({FindChild(*node, MqttTopicLevels::ANY_REMAINING), rest, true});
+            addWildcard(MqttTopicLevels::ANY_REMAINING, true);
         }
-    };
-    m_found.clear();
-    if (m_subscriptions == 0) // as in most trees of plug-ins and of shared subscriptions
-    {
-        return m_found;
-    }
-    wildcards.reserve(8); // one allocation for most searches
-    follow({&m_nodes.front(), MqttTopicLevels(topic), false});
-    while (!wildcards.empty())
-    {
-        const Branch branch = wildcards.back();
-        wildcards.pop_back();
-        follow(branch);
     }
     return m_found;
 }

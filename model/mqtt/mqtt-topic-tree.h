@@ -8,6 +8,7 @@
 #define MQTT_TOPIC_TREE_H
 
 #include "ns3/mqtt-slots.h"
+#include "ns3/mqtt-topic-levels.h"
 #include "ns3/seldom.h"
 
 #include <algorithm>
@@ -132,6 +133,14 @@ class MqttTopicTree
 
     using Places = std::vector<Place>;
 
+    /// A node that a search has reached, and the levels of the topic that come after it.
+    struct Branch
+    {
+        const Node* node;
+        MqttTopicLevels rest;
+        bool isFound; //!< a filter ends here
+    };
+
     static Subscription& Find(const Place& place);
     static Node* FindChild(const Node& node, std::string_view level);
     Node& GetOrAddChild(Node& node, std::string_view level);
@@ -146,6 +155,7 @@ class MqttTopicTree
     uint64_t m_nextOrder{0};
     uint64_t m_subscriptions{0};
     mutable std::vector<const Node*> m_found; //!< by the latest search; the next reuses its memory
+    mutable std::vector<Branch> m_branches;   //!< that a search has yet to follow, the last first
 };
 
 template <typename Predicate>
