@@ -175,7 +175,6 @@ class MessageTracker::Client final : public MqttClientObserver
     MessageTracker& tracker;
     uint64_t round{0}; //!< the last in which it was taken
     std::string id;
-    std::string node; //!< empty: it is named as the client
 };
 
 class MessageTracker::Broker final : public MqttBrokerObserver
@@ -410,7 +409,11 @@ MessageTracker::Watch(MqttClient& client, const MqttNetwork::Environment& enviro
     const auto group = std::string_view(id).substr(0, id.find_first_of("0123456789"));
     Client& own = m_brokers[environment.broker]->Get(id, group);
     own.isSimulated = true;
-    own.node = environment.name == id ? "" : environment.name;
+    m_nodes.erase(own.number);
+    if (environment.name != id && !environment.name.empty())
+    {
+        m_nodes[own.number] = environment.name;
+    }
     client.SetObserver(&own);
 }
 
@@ -702,7 +705,8 @@ MessageTracker::Release(Copy& copy)
 NodeOutages::Hop
 MessageTracker::GetHop(const Client& client, bool isToBroker) const
 {
-    return {client.node.empty() ? client.id : client.node,
+    const auto node = m_nodes.find(client.number);
+    return {node == m_nodes.end() ? client.id : node->second,
             m_brokers[client.broker]->own.id,
             isToBroker,
             client.isBridge};

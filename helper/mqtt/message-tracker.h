@@ -117,6 +117,8 @@ class MessageTracker : public SimpleRefCount<MessageTracker>
     const NodeOutages& m_outages;
     std::vector<std::unique_ptr<Broker>> m_brokers;
     std::vector<std::unique_ptr<Client>> m_clients; //!< the first stands for no subscriber
+    std::map<uint32_t, std::string>
+        m_nodes; //!< names of the clients' nodes, unless they are the id
     std::vector<std::string> m_groups;
     WantedSubscriptions m_wanted;
     uint64_t m_round{0}; //!< of a search for subscribers, in which each is taken once

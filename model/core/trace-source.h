@@ -7,6 +7,7 @@
 #ifndef TRACE_SOURCE_H
 #define TRACE_SOURCE_H
 
+#include "ns3/seldom.h"
 #include "ns3/traced-callback.h" // programs have it from the headers that include this one
 
 #include <forward_list>
@@ -31,7 +32,7 @@ class TraceSinks
     struct Sink
     {
         Ptr<const CallbackImplBase> callback;
-        std::optional<std::string> path; //!< the callback's first argument, if it takes the path
+        Seldom<std::string> path; //!< the callback's first argument, if it takes the path
     };
 
     /// Ends the program if @p callback is not of the type @p expected, as ns-3's trace sources do.
@@ -88,7 +89,7 @@ class TraceSource : public TraceSinks
         for (const Sink& sink : m_sinks)
         {
             const CallbackImplBase* callback = PeekPointer(sink.callback);
-            if (sink.path)
+            if (sink.path.IsEdited())
             {
                 (*static_cast<const WithPath*>(callback))(*sink.path, arguments...);
             }

@@ -10,6 +10,7 @@
 #include "fingerprint.h"
 
 #include <initializer_list>
+#include <map>
 #include <utility>
 
 namespace ns3
@@ -184,9 +185,12 @@ MakeRsaPlaceholder(uint32_t bits, RandomBytes& random)
                                    RSA_ALGORITHM,
                                    DerHeader(DER_OCTET_STRING, octets),
                                    DerHeader(DER_SEQUENCE, keySize),
-                                   VERSION_0,
-                                   numbers});
-    return {SharedBytes(publicKey), SharedBytes(privateHead).WithZeros(secretSize)};
+                                   VERSION_0});
+    // Both keys end with the same numbers, which are stored once.
+    const auto whole = SharedBytes(publicKey).Detach();
+    const auto shared = whole.Slice(whole.GetSize() - numbers.size()).WithZeros(secretSize);
+    static std::map<uint32_t, SharedBytes> heads; // the same for all keys of one size
+    return {whole, heads.try_emplace(bits, privateHead).first->second.Join(shared)};
 }
 
 std::optional<KeyIdentity>

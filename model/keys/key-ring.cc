@@ -93,15 +93,29 @@ KeyRing::FindStore(KeyOwner::Kind kind)
 void
 PrivateKeys::Store(const KeyOwner& owner, const SharedBytes& key)
 {
-    m_keys[owner] = key;
+    for (auto& [known, kept] : m_keys)
+    {
+        if (known == owner)
+        {
+            kept = key;
+            return;
+        }
+    }
+    m_keys.emplace_front(owner, key);
 }
 
 const SharedBytes&
 PrivateKeys::Get(const KeyOwner& owner) const
 {
     static const SharedBytes none;
-    const auto found = m_keys.find(owner);
-    return found == m_keys.end() ? none : found->second;
+    for (const auto& [known, key] : m_keys)
+    {
+        if (known == owner)
+        {
+            return key;
+        }
+    }
+    return none;
 }
 
 std::set<KeyOwner>

@@ -11,6 +11,7 @@
 #include "ns3/key-store.h"
 #include "ns3/shared-bytes.h"
 
+#include <forward_list>
 #include <map>
 #include <memory>
 #include <set>
@@ -76,7 +77,7 @@ class PrivateKeys
     std::set<KeyOwner> GetOwners() const;
 
   private:
-    std::map<KeyOwner, SharedBytes> m_keys;
+    std::forward_list<std::pair<KeyOwner, SharedBytes>> m_keys; //!< most devices have one
 };
 
 } // namespace iotledger

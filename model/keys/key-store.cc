@@ -24,16 +24,19 @@ KeyPool::KeyPool()
 KeyPool::Id
 KeyPool::Intern(const SharedBytes& key)
 {
-    const auto found = m_ids.find(key);
-    if (found != m_ids.end())
+    const SharedBytes own = key.Detach(); // from the message that it came in
+    const std::size_t hash = std::hash<std::string_view>()(
+        {reinterpret_cast<const char*>(own.GetHead()), own.GetHeadSize()});
+    for (auto [same, end] = m_ids.equal_range(hash); same != end; ++same)
     {
-        return found->second;
+        if (m_keys[same->second] == own)
+        {
+            return same->second;
+        }
     }
-    // A slice would keep the whole message alive that it came in.
-    const SharedBytes own(key.ToString());
     const Id id = static_cast<Id>(m_keys.size());
     m_keys.push_back(own);
-    m_ids.emplace(own, id);
+    m_ids.emplace(hash, id);
     return id;
 }
 
@@ -116,13 +119,6 @@ const SharedBytes&
 KeyPool::Get(Id id) const
 {
     return m_keys.at(id);
-}
-
-std::size_t
-KeyPool::Hash::operator()(const SharedBytes& bytes) const
-{
-    return std::hash<std::string_view>()(
-        {reinterpret_cast<const char*>(bytes.GetHead()), bytes.GetHeadSize()});
 }
 
 KeyStore::KeyStore(std::shared_ptr<KeyPool> pool, KeyPool::Kind kind)

@@ -85,12 +85,7 @@ class KeyPool
     std::shared_ptr<const Batch> Read(const SharedBytes& message);
 
   private:
-    struct Hash
-    {
-        std::size_t operator()(const SharedBytes& bytes) const;
-    };
-
-    std::unordered_map<SharedBytes, Id, Hash> m_ids;
+    std::unordered_multimap<std::size_t, Id> m_ids; //!< by the hash of the key
     std::vector<SharedBytes> m_keys; //!< by number
     std::array<Directory, 2> m_directories;
     std::deque<std::shared_ptr<const Batch>> m_batches; //!< the latest, newest first

@@ -25,7 +25,7 @@ WitnessInquiry::Start(const VerificationParts& parts,
     Cancel();
     m_operation = operation;
     m_tally = std::make_unique<AnswerTally>(std::move(witnesses));
-    m_ended = std::move(ended);
+    m_ended = std::make_unique<EndedCallback>(std::move(ended));
     m_timeout.Set(parts.timeout, [this] { End(VerificationOutcome::TIMEOUT); });
     for (const auto& topic : topics)
     {
@@ -68,7 +68,7 @@ WitnessInquiry::End(VerificationOutcome outcome)
     // The callback may start the next verification.
     const auto ended = std::exchange(m_ended, nullptr);
     Cancel();
-    ended(result);
+    (*ended)(result);
 }
 
 AnswerTally::AnswerTally(std::vector<uint32_t> asked)

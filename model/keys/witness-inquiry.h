@@ -86,7 +86,7 @@ class WitnessInquiry
 
     uint32_t m_operation{0};
     std::unique_ptr<AnswerTally> m_tally; //!< of what is under way
-    EndedCallback m_ended;
+    std::unique_ptr<EndedCallback> m_ended; //!< likewise: most devices never ask
     Alarm m_timeout;
 };
 

@@ -8,6 +8,7 @@
 
 #include "ns3/direct-simulator.h"
 #include "ns3/mtp-topic.h"
+#include "ns3/prefetch.h"
 
 namespace ns3
 {
@@ -223,6 +224,8 @@ KeyOperationTracker::HandleBrokerDelivered(const std::string& clientId,
 void
 KeyOperationTracker::HandleDeviceReceived(uint32_t device, const MqttPublish& publish, Time arrived)
 {
+    Prefetch(&m_inboxes[device - 1]);
+    Prefetch(&m_handled[device - 1]);
     m_inboxes[device - 1].Add(publish.payload,
                               m_clock.ComeToDevice(device, publish.payload, arrived));
 }

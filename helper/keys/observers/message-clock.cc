@@ -9,6 +9,7 @@
 #include "ns3/assert.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace ns3
 {
@@ -51,13 +52,13 @@ MessageClock::MessageClock(uint32_t devices)
 void
 MessageClock::LeaveDevice(uint32_t device, const SharedBytes& message, Time left)
 {
-    m_up[device - 1].push_back({Digest(message), left});
+    Add(m_up[device - 1], message, left);
 }
 
 void
 MessageClock::LeaveBroker(uint32_t device, const SharedBytes& message, Time left)
 {
-    m_down[device - 1].push_back({Digest(message), left});
+    Add(m_down[device - 1], message, left);
 }
 
 MessageHop
@@ -72,20 +73,34 @@ MessageClock::ComeToDevice(uint32_t device, const SharedBytes& message, Time cam
     return Match(m_down[device - 1], message, came);
 }
 
+void
+MessageClock::Add(Queue& queue, const SharedBytes& message, const Time& left)
+{
+    Departure& last = queue.oldest.left < 0 ? queue.oldest : queue.later.Edit().emplace_back();
+    last = {Digest(message), left.GetTimeStep()};
+}
+
 MessageHop
 MessageClock::Match(Queue& queue, const SharedBytes& message, Time came)
 {
-    const uint64_t digest = Digest(message);
-    const auto found = std::find_if(queue.begin(), queue.end(), [digest](const Departure& other) {
-        return other.digest == digest;
-    });
-    if (found == queue.end())
+    const auto isIt = [digest = Digest(message)](const Departure& departure) {
+        return departure.left >= 0 && departure.digest == digest;
+    };
+    if (!isIt(queue.oldest) && std::none_of(queue.later->begin(), queue.later->end(), isIt))
     {
         return {came, came};
     }
-    const MessageHop hop{found->left, came};
-    queue.erase(queue.begin(), std::next(found));
-    return hop;
+    Departure taken;
+    while (!isIt(taken))
+    {
+        taken = std::exchange(queue.oldest, {});
+        if (queue.later.IsEdited() && !queue.later->empty())
+        {
+            queue.oldest = queue.later->front();
+            queue.later.Edit().pop_front();
+        }
+    }
+    return {TimeStep(taken.left), came};
 }
 
 void

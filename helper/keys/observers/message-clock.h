@@ -9,6 +9,7 @@
 
 #include "ns3/key-operation.h"
 #include "ns3/nstime.h"
+#include "ns3/seldom.h"
 #include "ns3/shared-bytes.h"
 
 #include <cstdint>
@@ -49,11 +50,18 @@ class MessageClock
   private:
     struct Departure
     {
-        uint64_t digest; //!< of the message
-        Time left;
+        uint64_t digest{0}; //!< of the message
+        int64_t left{-1};   //!< [steps of Time] negative: there is no departure
     };
 
-    using Queue = std::list<Departure>;
+    /// Most have one departure at a time, which needs no memory of its own.
+    struct Queue
+    {
+        Departure oldest;
+        Seldom<std::list<Departure>> later;
+    };
+
+    static void Add(Queue& queue, const SharedBytes& message, const Time& left);
 
     static MessageHop Match(Queue& queue, const SharedBytes& message, Time came);
 
