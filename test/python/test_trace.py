@@ -333,6 +333,19 @@ def test_the_report_has_the_command_for_the_slowest_rows_of_each_table(study, re
     check_commands_of_report(requests, ["requests"])
 
 
+def test_the_commands_of_the_report_count_unfinished_messages(tmp_path):
+    (tmp_path / "endless.py").write_text(
+        "async def meter(node):\n    while True:\n        await node.publish('t', size=50, qos=1)\n", encoding="utf-8")
+    (tmp_path / "plant.yaml").write_text(yaml.safe_dump({
+        "devices": {"duration": "5s", "startSpread": "0s", "meter": {"program": "endless.py:meter"}},
+        "sweep": {"network.link.delay": ["100ms", "200ms"]}}), encoding="utf-8")
+    il.sweep(tmp_path / "plant.yaml", out=tmp_path / "results", jobs=1)
+    result = il.Result(tmp_path / "results")
+    assert "unfinished" in set(result.publishes.query("point == 1")["outcome"])
+
+    check_commands_of_report(result, ["publishes"])
+
+
 def contents(folder):
     return {path: path.read_bytes() for path in folder.rglob("*") if path.is_file() and path.parent.name != "traces"}
 

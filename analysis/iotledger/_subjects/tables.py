@@ -227,8 +227,13 @@ class Tables:
             kept.append(rows)
             if subject.is_sampled and sum(map(len, kept)) > MOST_ROWS:
                 chunks, kept = itertools.chain(iter(kept), chunks), []  # the first ones are freed once they are sampled
-                return joined(self._sample(subject, chunks))
-        return joined(kept)
+                kept = self._sample(subject, chunks)
+                break
+        rows = joined(kept)
+        if isinstance(subject, Activity) and subject.name not in self.shares:
+            # A row's id is its position in the file, even if `prepare` has left out earlier rows.
+            rows.index = kept[0].index.append([part.index for part in kept[1:]])
+        return rows
 
     def _chunks(self, subject: Subject, words: Sequence[str], numbers: Sequence[str]) -> Iterator[pd.DataFrame]:
         """The rows for `read`, prepared, piece by piece."""
