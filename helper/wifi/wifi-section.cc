@@ -209,7 +209,7 @@ CheckStations(const ScenarioPoint& point,
     }
 }
 
-/// Warns of entries of `network.links` that select stations only.
+/// Warns of entries of `network.links` that select stations only. Their NAT settings do apply.
 void
 WarnOfReplacedLinks(const ScenarioPoint& point)
 {
@@ -223,9 +223,22 @@ WarnOfReplacedLinks(const ScenarioPoint& point)
         {
             (stations.Matches(name) ? hasStation : hasOther) |= nodes.Matches(name);
         }
-        if (hasStation && !hasOther)
+        if (!hasStation || hasOther)
         {
-            link.Warn("nodes", "no effect, because these nodes are stations of a Wi-Fi cell");
+            continue;
+        }
+        const std::string reason = "no effect, because these nodes are stations of a Wi-Fi cell";
+        if (!link.Find("natTimeout") && !link.Find("natAction"))
+        {
+            link.Warn("nodes", reason);
+            continue;
+        }
+        for (const char* field : {"profile", "rate", "delay", "loss"})
+        {
+            if (link.FindWritten(field))
+            {
+                link.Warn(field, reason);
+            }
         }
     }
 }

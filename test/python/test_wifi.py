@@ -203,6 +203,17 @@ def test_a_nat_drops_the_idle_connection_of_a_station(level):
     assert times(result, "connection-lost") == pytest.approx([10], abs=0.5)
 
 
+@pytest.mark.parametrize("link, keys", [
+    ({"natTimeout": "3s"}, []), ({"natAction": "reset"}, []),
+    ({"natTimeout": "3s", "delay": "5ms"}, ["network.links[].delay"])], ids=["timeout", "action", "delay"])
+def test_the_nat_settings_of_a_station_get_no_warning(link, keys):
+    network = {"link": {"natTimeout": "60s"}, "links": [{"nodes": "publisher1", **link}]}
+
+    warnings = il.Scenario.of(scenario(network=network)).warnings
+
+    assert len(warnings) == len(keys) and all(key in warning for key, warning in zip(keys, warnings))
+
+
 @pytest.mark.parametrize("more", [
     {"network": {"transport": "tls"}, "mqtt": {"webSocket": True}},
     {"mqtt": {"users": [{"name": "{node}", "password": "secret", "nodes": "*"}], "rateLimit": {"publishes": 100}}},
