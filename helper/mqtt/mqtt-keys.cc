@@ -49,8 +49,7 @@ DescribeMqtt()
             .OnlyWith({{"mqtt.listenBacklog", "0", true}}),
         Attribute("mqtt.maxInflightMessages", "MqttBroker", "MaxInflightMessages")
             .OnlyWith({acknowledged}),
-        Attribute("mqtt.maxQueuedMessages", "MqttBroker", "MaxQueuedMessages")
-            .OnlyWith({acknowledged}),
+        Attribute("mqtt.maxQueuedMessages", "MqttBroker", "MaxQueuedMessages"),
         Attribute("mqtt.maxQueuedBytes", "MqttBroker", "MaxQueuedBytes").InBytes()
             .OnlyWith({acknowledged}),
         Own("mqtt.mosquitto", Form::CHOICE, "2.0.11",

@@ -42,8 +42,8 @@ TEST(IneffectiveKeys, AreWarnedOfWhereTheyStand)
          "f.yaml:2: network.topology.delays: no effect without network.topology.type: sites"},
         {DEVICES + "mqtt: { profile: mosquitto, connectCost: 1s }\n",
          "f.yaml:2: mqtt.connectCost: no effect without mqtt.profile: none"},
-        {DEVICES + "mqtt: { maxQueuedMessages: 5 }\n",
-         "f.yaml:2: mqtt.maxQueuedMessages: no effect with mqtt.qos: 0"},
+        {DEVICES + "mqtt: { maxQueuedBytes: 5KB }\n",
+         "f.yaml:2: mqtt.maxQueuedBytes: no effect with mqtt.qos: 0"},
         {DEVICES +
              "network: { fidelity: message,\n links: [{ nodes: device1, fidelity: packet }] }\n",
          "f.yaml:3: network.links[].fidelity: no effect, because packet level needs a second node "
@@ -88,6 +88,12 @@ TEST(IneffectiveKeys, AreNoneThatHaveAnEffectOrTheirDefault)
         EXPECT_EQ(WarningsOf(yaml), Lines{}) << yaml;
         EXPECT_EQ(WarningsOf(Parse(yaml).ToYaml()), Lines{}) << "with all defaults written";
     }
+}
+
+// The broker drops a QoS 0 message if the client has that many unsent packets.
+TEST(IneffectiveKeys, DoNotIncludeMaxQueuedMessagesWithQos0)
+{
+    EXPECT_EQ(WarningsOf(DEVICES + "mqtt: { qos: 0, maxQueuedMessages: 5 }\n"), Lines{});
 }
 
 TEST(IneffectiveKeys, AreNodesThatAreNotThere)
