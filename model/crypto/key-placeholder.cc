@@ -10,7 +10,6 @@
 #include "fingerprint.h"
 
 #include <initializer_list>
-#include <map>
 #include <utility>
 
 namespace ns3
@@ -189,8 +188,7 @@ MakeRsaPlaceholder(uint32_t bits, RandomBytes& random)
     // Both keys end with the same numbers, which are stored once.
     const auto whole = SharedBytes(publicKey).Detach();
     const auto shared = whole.Slice(whole.GetSize() - numbers.size()).WithZeros(secretSize);
-    static std::map<uint32_t, SharedBytes> heads; // the same for all keys of one size
-    return {whole, heads.try_emplace(bits, privateHead).first->second.Join(shared)};
+    return {whole, SharedBytes(privateHead).Join(shared)};
 }
 
 std::optional<KeyIdentity>

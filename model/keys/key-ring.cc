@@ -93,29 +93,15 @@ KeyRing::FindStore(KeyOwner::Kind kind)
 void
 PrivateKeys::Store(const KeyOwner& owner, const SharedBytes& key)
 {
-    for (auto& [known, kept] : m_keys)
-    {
-        if (known == owner)
-        {
-            kept = key;
-            return;
-        }
-    }
-    m_keys.emplace_front(owner, key);
+    m_keys[owner] = key;
 }
 
 const SharedBytes&
 PrivateKeys::Get(const KeyOwner& owner) const
 {
     static const SharedBytes none;
-    for (const auto& [known, key] : m_keys)
-    {
-        if (known == owner)
-        {
-            return key;
-        }
-    }
-    return none;
+    const auto found = m_keys.find(owner);
+    return found == m_keys.end() ? none : found->second;
 }
 
 std::set<KeyOwner>

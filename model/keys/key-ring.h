@@ -11,7 +11,6 @@
 #include "ns3/key-store.h"
 #include "ns3/shared-bytes.h"
 
-#include <forward_list>
 #include <map>
 #include <memory>
 #include <set>
@@ -77,7 +76,7 @@ class PrivateKeys
     std::set<KeyOwner> GetOwners() const;
 
   private:
-    std::forward_list<std::pair<KeyOwner, SharedBytes>> m_keys; //!< most devices have one
+    std::map<KeyOwner, SharedBytes> m_keys;
 };
 
 } // namespace iotledger
