@@ -107,7 +107,7 @@ def render(state: str = "", opening: Opening | None = None, cards: Sequence[Card
     """The page as HTML. @param state of a sweep that has not ended @param leading sections before all chapters"""
     page["scenario"] = passwords.hide(page.get("scenario", ""))
     return template().render(plotly=Markup(plotly()), state=state, opening=opening, cards=cards, leading=leading,
-                              **page)
+                             **page)
 
 
 @lru_cache(maxsize=1)

@@ -101,7 +101,7 @@ def execute(task: Mapping[str, Any]) -> None:
         return  # the first rank writes the manifest
     facts = manifest.of_run(text, task["run"], statistics, began, task["digest"], task["traces"],
                             warnings, task["written"], dict(task.get("origins", ())),
-                            Path(task["scenario"]).parent, task["known"])
+                            Path(task["scenario"]).parent, task.get("known"))
     manifest.write(task["out"], facts, manifest.files_in(task["out"]))
 
 

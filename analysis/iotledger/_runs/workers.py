@@ -27,6 +27,7 @@ from pathlib import Path
 from typing import Iterable
 
 from .._base.interrupts import how_ended
+from .._base.places import OWN_PROFILES
 from .._base.traces import Traces
 from .._store import manifest
 from .._store.inputs import Roots, add_modules
@@ -173,8 +174,9 @@ def _start_worker(task: Task, part: Path, rank: tuple[int, int, int] | None = No
     with open(task.log, "ab") as log:
         server = SERVERS.get([sys.executable, "-P", "-m", "iotledger._runs.worker"], environment, task.directory,
                              log.fileno())
-        scenario = Path(task.directory, task.scenario)  # parsed here, so that the server need not load PyYAML
-        request["known"] = manifest.of_scenario(scenario.read_text(encoding="utf-8"), scenario.parent)
+        if environment.get(OWN_PROFILES) == os.environ.get(OWN_PROFILES):  # else this process finds other profiles
+            scenario = Path(task.directory, task.scenario)  # parsed here, so that the server need not load PyYAML
+            request["known"] = manifest.of_scenario(scenario.read_text(encoding="utf-8"), scenario.parent)
         return server.fork(json.dumps(request).encode(), log.fileno(), rank[2:] if rank else ())
 
 
