@@ -70,10 +70,12 @@ def file_digest(path: str | Path) -> str:
 
 
 @lru_cache(maxsize=None)
-def program_digest(components: frozenset[str]) -> str:
+def program_digest(has_ledger: bool, has_cells: bool = False, others: frozenset[str] = frozenset()) -> str:
     """SHA-256 over the compiled parts of the program that decide the outcome of a run.
 
-    @param components those that the run may need; the libraries of others do not count
+    @param has_ledger whether the run has one: otherwise the library of ledgers does not count
+    @param has_cells likewise, for Wi-Fi
+    @param others further components that count
     """
     try:
         from .. import _core
@@ -83,6 +85,7 @@ def program_digest(components: frozenset[str]) -> str:
     if not binary:
         return str(getattr(_core, "__version__", "none"))
     digest = hashlib.sha256()
+    components = others | {name for name, counts in (("ledger", has_ledger), ("wifi", has_cells)) if counts}
     for path in (Path(binary).resolve(), *_libraries(components)):
         digest.update(file_digest(path).encode())
     return digest.hexdigest()
@@ -115,7 +118,8 @@ def components_of(scenario_yaml: str) -> frozenset[str]:
 
 
 def _program_of(scenario_yaml: str) -> str:
-    return program_digest(components_of(scenario_yaml))
+    components = components_of(scenario_yaml)
+    return program_digest("ledger" in components, "wifi" in components, components)
 
 
 def versions(scenario_yaml: str) -> dict[str, str]:
