@@ -94,8 +94,8 @@ KeyExperiment::GetTypeId()
                           MakeUintegerAccessor(&KeyExperiment::m_rounds),
                           MakeUintegerChecker<uint32_t>(0, 1'000'000))
             .AddAttribute("VerificationTimeout",
-                          "Timeout for a sender to receive all answers when it verifies a public "
-                          "key, whether from devices, the broker or the ledger.",
+                          "How long a sender that verifies a public key waits for the answers of "
+                          "devices, the broker or the ledger.",
                           TimeValue(Seconds(30)),
                           MakeTimeAccessor(&KeyExperiment::m_verificationTimeout),
                           MakeTimeChecker(NanoSeconds(1)))

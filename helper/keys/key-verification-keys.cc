@@ -60,8 +60,9 @@ DescribeKeyVerification()
             "broadcast: the sender asks all devices to compare their copies with the sender's. "
             "quorum: the sender asks a random sample of the devices. cached: the sender uses "
             "another strategy, and caches the result. digest: the sender checks a Merkle proof "
-            "against a root that the broker has signed. ledger: the sender looks up the key's hash "
-            "on the ledger. none: keys are not verified. Short form: `verification: quorum`.")
+            "that its copy is in the broker's signed tree of public keys. ledger: the sender looks "
+            "up the key's hash on the ledger. none: keys are not verified. Short form: "
+            "`verification: quorum`.")
             .WithChoices({"broadcast", "quorum", "cached", "digest", "ledger", "none"})
             .OrOwn(OWN_VERIFICATIONS.kind),
         OwnParameters("keyVerification.verification.parameters", "the strategy plug-in"),
@@ -120,8 +121,8 @@ DescribeKeyVerification()
         Own("faults[].devices", Form::TEXT, "",
             "For a compromise fault: how many devices are compromised, as a number (12) or a "
             "percentage (30%). A compromised device confirms every key that it is asked to verify. "
-            "The compromised devices are chosen at random among those that no fault names as its "
-            "device, target or victim. For a sybil fault: the number of fake devices, or a "
+            "The compromised devices are chosen at random among those that are not in any fault's "
+            "device, target or victims field. For a sybil fault: the number of fake devices, or a "
             "percentage of the number of real devices."),
         Own("faults[].broker", Form::FLAG, "false",
             "For a compromise fault: whether the broker is compromised. A compromised broker "
@@ -133,9 +134,9 @@ DescribeKeyVerification()
             "Whether a compromised broker also forges the devices' answers to verification "
             "requests, so that the answers confirm the false key."),
         Own("faults[].message", Form::CHOICE, "data",
-            "For a replay fault: the type of message that the attacker records and resends (data, "
-            "answer or register). For a flood fault: whether the attacker sends data that nobody "
-            "can decrypt (data) or opens connections "
+            "For a replay fault: whether the attacker resends recorded data (data), verification "
+            "answers (answer) or key registrations (register). For a flood fault: whether the "
+            "attacker sends data that nobody can decrypt (data) or opens connections "
             "(connect).").WithChoices({"data", "answer", "register", "connect"}),
         Own("faults[].after", Form::TIME, "100ms",
             "For a replay fault: the delay between recording a message and resending it. For a "
@@ -149,7 +150,7 @@ DescribeKeyVerification()
             "For a flood fault: the number of messages that the attacker sends, or of connections "
             "that it opens, per second.").UpTo(1'000'000),
         Own("faults[].payload", Form::SIZE, "1KB",
-            "For a flood fault: the size of the data in each of the attacker's messages.")
+            "For a flood fault: the size of the data in each attack message [B].")
             .UpTo(268'000'000), // as KeyExperiment's Payload
     };
     section.roles = {
@@ -177,7 +178,7 @@ DescribeKeyVerification()
             "An attacker connects with a revoked certificate.", true},
     };
     section.events = {
-        {"tamper-key", "An attacker replaced the device's stored copy of a public key."},
+        {"tamper-key", "An attacker replaced a device's stored copy of a public key."},
         {"compromise",
             "A compromised device started to confirm false keys, or a compromised broker started "
             "to distribute them."},
@@ -192,18 +193,19 @@ DescribeKeyVerification()
             "Data could not be sent or did not arrive, or a device tried to subscribe to an "
             "unknown topic."},
         {"tampered-send-caught",
-            "The device was about to encrypt data with a false copy of the recipient's public key. "
-            "Key verification failed, so the data was not sent."},
+            "A sender had a false copy of the recipient's public key. Key verification did not "
+            "confirm that copy, so no data was sent."},
         {"tampered-send-missed",
-            "The device was about to encrypt data with a false copy of the recipient's public key, "
-            "and key verification did not detect the false key."},
+            "A sender had a false copy of the recipient's public key, and key verification did not "
+            "detect the false key."},
         {"eavesdropped", "The attacker decrypted data."},
         {"request-refused",
-            "The broker refused this client's request in the key verification protocol SSCP.", {
+            "The broker refused a client's request in the key verification protocol SSCP.", {
             {"cause", "The reason."}}},
-        {"replay-accepted", "The node accepted a replayed message."},
+        {"replay-accepted", "A device or the broker accepted a replayed message."},
         {"replay-refused",
-            "The node refused a replayed message, or refused the attacker's connection."},
+            "A device or the broker refused a replayed message, or the attacker's connection was "
+            "refused."},
         {"sybil-accepted", "The broker registered a fake device."},
         {"sybil-refused",
             "The broker refused the connection of an attacker's fake device."},
@@ -281,11 +283,11 @@ OperationRow::Describe()
             "Number of answers that the sender received to its key verification request."),
         Column("mismatches", &Row::mismatches, "",
             "Number of answers that reported a key different from the sender's copy. A mismatch "
-            "that the sender detected itself also counts."),
+            "that the sender finds without other devices adds 1."),
         Column("bytes", &Row::bytes, "B",
             "Bytes of the operation's PUBLISH packets (or their TLS records) to and from the "
-            "broker. If the broker announces several public keys in one message, all bytes of that "
-            "message are attributed to the operation that registered the first key."),
+            "broker. If the broker announces several public keys in one message, that message "
+            "counts toward the operation that registered the first key."),
     });
     // clang-format on
     return table;

@@ -27,12 +27,12 @@ DescribeMqtt()
         Own("mqtt.profile", Form::TEXT, "none",
             "Broker profile, which gives the broker's processing costs: the name of a measured "
             "profile (mosquitto), or a file. With the value none, the costs come from "
-            "mqtt.packetCost and the other cost keys in the mqtt section.")
+            "mqtt.packetCost and the other mqtt cost keys.")
             .As(Shape::PROFILE),
         Own("mqtt.bridgedBrokers", Form::COUNT, "0",
-            "Number of additional brokers, named broker1, broker2 … Each additional broker is "
-            "bridged to the main broker for all topics. Clients are assigned round-robin to the "
-            "additional brokers.").FromZero()
+            "Number of additional brokers, named broker1, broker2 … Each is bridged to the main "
+            "broker for all topics. Clients are assigned round-robin to the additional "
+            "brokers.").FromZero()
             .UpTo(1000),
         Attribute("mqtt.packetCost", "MqttBroker", "PacketCost").OnlyWith({noProfile}),
         Attribute("mqtt.deliveryCost", "MqttBroker", "DeliveryCost").OnlyWith({noProfile}),
@@ -41,10 +41,10 @@ DescribeMqtt()
         Attribute("mqtt.threads", "MqttBroker", "Threads"),
         Attribute("mqtt.maxConnections", "MqttBroker", "MaxConnections"),
         Own("mqtt.listenBacklog", Form::COUNT, "0",
-            "Size of the listen backlog: the number of connections that can wait for the broker to "
-            "accept them. As in Linux, the actual limit is this value plus one. Additional clients "
-            "get no response, and must wait for a TCP retransmission. mosquitto 2.0 uses 100. 0: "
-            "no limit.").FromZero(),
+            "Listen backlog: the number of connections that can wait for the broker to accept "
+            "them. As in Linux, the actual limit is this value plus one. Additional clients get no "
+            "response, and must wait for a TCP retransmission. mosquitto 2.0 uses 100. 0: no "
+            "limit.").FromZero(),
         Attribute("mqtt.acceptCost", "ListenBacklog", "AcceptCost")
             .OnlyWith({{"mqtt.listenBacklog", "0", true}}),
         Attribute("mqtt.maxInflightMessages", "MqttBroker", "MaxInflightMessages")
@@ -56,8 +56,8 @@ DescribeMqtt()
             "The mosquitto release that the broker emulates. Before 2.0.13, each acknowledgement "
             "makes the broker send a batch of up to mqtt.maxInflightMessages queued messages, even "
             "if others are still in flight (unless the client has sent a Receive Maximum). Before "
-            "2.0.13, in-flight messages also count toward the limit of a client's queue. Before "
-            "2.0.21, the broker checks for keep-alive timeouts only "
+            "2.0.13, in-flight messages count as queued when the broker applies "
+            "mqtt.maxQueuedMessages. Before 2.0.21, the broker checks for keep-alive timeouts only "
             "every 6 s.").WithChoices({"2.0.11", "2.0.12", "2.0.13",
             "2.0.14", "2.0.15", "2.0.16", "2.0.17", "2.0.18", "2.0.19", "2.0.20", "2.0.21",
             "2.0.22"}),
@@ -113,8 +113,8 @@ DescribeMqtt()
             "a list of rules such as [{ topic: 'plant/%c', access: write }]",
             "Access control list of all brokers, as in mosquitto's acl_file. If the list has any "
             "rule, clients may publish and receive only what a rule allows. Rules for a specific "
-            "user or for anonymous clients override rules for all clients. Otherwise, a deny rule "
-            "overrides a rule that allows access.").Optional(),
+            "user or for anonymous clients override rules for all clients. Among rules for the "
+            "same clients, deny overrides allow.").Optional(),
         Own("mqtt.acl[].topic", Form::TEXT, "",
             "Topic filter to which the rule applies. In a rule for all clients, %c stands for the "
             "client identifier and %u for the user name.").Required(),
@@ -171,25 +171,25 @@ DescribeMqtt()
     section.events = {
         {"malformed",
             "A client violated the MQTT protocol, and the broker closed its connection.", {
-            {"peer", "The client. Empty if the client has no client identifier yet."},
+            {"peer", "The client. Empty if it has no client identifier yet."},
             {"cause", "The violation."}}},
         {"refused",
             "An MQTT broker refused a client's connection. A refusal that is reported as denied or "
             "rate-limited does not produce this event.", {
-            {"peer", "The client. Empty if the client has no client identifier yet."},
+            {"peer", "The client. Empty if it has no client identifier yet."},
             {"cause", "The reason."}}},
         {"denied",
-            "A broker refused a client's credentials or keep-alive interval, or its access "
-            "control list denied a message. For each client and cause, the first occurrence has a "
-            "row, and a row at the end of the run counts the remaining ones.", {
+            "A broker refused a client's credentials or keep-alive interval, or its access control "
+            "list denied a message. For each client and cause, the first occurrence has a row, and "
+            "one row at the end of the run counts all later ones.", {
             {"peer", "The client. Empty if the client has no client identifier."},
             {"count", "Number of CONNECT packets or messages."},
             {"cause", "The reason, such as wrong password."}}},
         {"rate-limited",
             "A broker dropped, delayed or refused a packet because of mqtt.rateLimit. For each "
-            "client and cause, the first packet has a row, and a row at the end of the run counts "
-            "the remaining ones.", {
-            {"peer", "The client. Empty if the client has no client identifier yet."},
+            "client and cause, the first packet has a row, and one row at the end of the run "
+            "counts all later ones.", {
+            {"peer", "The client. Empty if it has no client identifier yet."},
             {"count", "Number of packets."},
             {"cause",
                 "What happened and the key of the limit, such as dropped by "
@@ -230,8 +230,9 @@ BalanceRow::Describe()
         Column("run", &Row::run, "", "Number of the run."),
         Column("group", &Row::group, "", "Group of the publishers, such as publisher or sensor."),
         Column("subscriber", &Row::subscriber, "",
-            "Client identifier of the subscriber. A shared subscription can appear under its "
-            "filter instead. Empty if there is no subscriber."),
+            "Client identifier of the subscriber. If a shared subscription's message was assigned "
+            "to no client, this column has the subscription's filter. Empty if there is no "
+            "subscriber."),
         Column("outcome", &Row::outcome, "",
             "What happened to the messages: ok (delivered), lost, in-flight (still queued or in "
             "transit at the end of the run) or no-subscriber (no client subscribes to the topic)."),
@@ -259,8 +260,8 @@ DeliveryRow::Describe()
         Column("publisher", &Row::publisher, "", "Client identifier of the publisher."),
         Column("group", &Row::group, "", "Group of the publisher."),
         Column("subscriber", &Row::subscriber, "",
-            "Client identifier of the subscriber. A shared subscription can appear under its "
-            "filter instead."),
+            "Client identifier of the subscriber. If a shared subscription's message was assigned "
+            "to no client, this column has the subscription's filter."),
         Column("topic", &Row::topic, "", "Topic of the message."),
         Column("sent_s", &Row::sent, "s", "When the publisher called publish."),
         Column("latency_s", &Row::latency, "s",

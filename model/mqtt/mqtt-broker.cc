@@ -84,15 +84,14 @@ MqttBroker::GetTypeId()
             .AddAttribute(
                 "PacketCost",
                 "CPU time for the broker to process and answer a client's packet. The default "
-                "value already includes the CPU time of socket calls. On a slow host "
-                "(hosts.*.profile), the socket calls alone can take longer than the default value. "
-                "The broker then spends only the time of the socket calls. If you set another "
-                "value, the simulator adds the CPU time of socket calls to your value. The default "
-                "is 1/37,000 s (the time to receive and deliver a message) minus 1/81,000 s (the "
-                "time to deliver it). Source: EMQX, 'Open MQTT Benchmarking Comparison: MQTT "
-                "Brokers in 2023', in which Mosquitto 2.0.15 on AWS c5.4xlarge, with QoS 1 and 16 "
-                "B payloads, saturates at 37,000 messages/s point to point and at 81,000 "
-                "messages/s in a fan-out.",
+                "includes the CPU time of socket calls. On a slow host (hosts.*.profile), the "
+                "socket calls alone can take longer than the default value. The broker then spends "
+                "only the time of the socket calls. If you set another value, the simulator adds "
+                "the CPU time of socket calls to your value. The default is 1/37,000 s (receiving "
+                "and delivering one message) minus 1/81,000 s (delivering alone). Source: EMQX, "
+                "'Open MQTT Benchmarking Comparison: MQTT Brokers in 2023', in which Mosquitto "
+                "2.0.15 on AWS c5.4xlarge, with QoS 1 and 16 B payloads, saturates at 37,000 "
+                "messages/s point to point and at 81,000 messages/s in a fan-out.",
                 TimeValue(NanoSeconds(MqttCostModel::PUBLISHED_PACKET)),
                 MakeTimeAccessor(&MqttBroker::m_packetCost),
                 MakeTimeChecker(Time(0)))
@@ -126,8 +125,7 @@ MqttBroker::GetTypeId()
                 MakeTimeChecker(Time(0)))
             .AddAttribute("Threads",
                           "Number of event loops in the broker; mosquitto has 1. Each loop runs on "
-                          "its own core if a core is free. The maximum value is the same as for "
-                          "hosts.*.cores.",
+                          "its own core if a core is free.",
                           UintegerValue(1),
                           MakeUintegerAccessor(&MqttBroker::m_threads),
                           MakeUintegerChecker<uint32_t>(1, 8192))
@@ -161,10 +159,10 @@ MqttBroker::GetTypeId()
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute("MaxQueuedMessages",
                           "Maximum number of QoS 1 and 2 messages queued for a client; additional "
-                          "messages are dropped. While the client is connected, the limit is "
-                          "higher by the size of the client's in-flight window (see "
-                          "mqtt.mosquitto). The broker also drops a QoS 0 message if it already "
-                          "has mqtt.maxQueuedMessages unsent packets for the client. 0: no limit. "
+                          "messages are dropped. While the client is connected, the broker adds "
+                          "the client's in-flight limit (see mqtt.maxInflightMessages) to this "
+                          "value. The broker also drops a QoS 0 message if it already has "
+                          "mqtt.maxQueuedMessages unsent packets for the client. 0: no limit. "
                           "Source: mosquitto 2.0, max_queued_messages.",
                           UintegerValue(1000),
                           MakeUintegerAccessor(&MqttBroker::m_maxQueued),
@@ -188,9 +186,9 @@ MqttBroker::GetTypeId()
             .AddAttribute("RedispatchShared",
                           "Whether a message of a shared subscription is reassigned to another "
                           "subscriber of the group if its recipient disconnects. Reassignment "
-                          "applies to unacknowledged QoS 1 messages and to unsent QoS 2 messages "
-                          "(MQTT 5.0, 4.8.2). If this key is false, the message stays in its "
-                          "original recipient's session, as in mosquitto 2.0.",
+                          "applies to unacknowledged QoS 1 and unsent QoS 2 messages (MQTT 5.0, "
+                          "4.8.2). If this key is false, the message stays in its original "
+                          "recipient's session, as in mosquitto 2.0.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&MqttBroker::m_redispatchShared),
                           MakeBooleanChecker())

@@ -572,24 +572,23 @@ MqttClient::AddConnection(TypeId tid)
             "PINGRESP, for CONNACK and for responses in the TLS handshake; when it expires, the "
             "client closes the connection. The CONNECT packet carries the interval rounded up to "
             "whole seconds. If the broker sends the MQTT 5 property Server Keep Alive, that value "
-            "overrides this key. 0: no keep-alive. The default is the same as in mosquitto_sub "
-            "2.0.11.",
+            "overrides this key. 0: no keep-alive. The default is that of mosquitto_sub 2.0.11.",
             TimeValue(Seconds(60)),
             MakeTimeAccessor(&MqttClient::m_keepAlive),
             MakeTimeChecker(Time(0), Seconds(UINT16_MAX)))
         .AddAttribute("ConnectTimeout",
                       "Timeout for establishing the TCP connection to the broker. When it expires, "
                       "the client retries as it does after a lost connection. 0: the client waits "
-                      "until TCP itself times out. The default is the same as in paho.mqtt.python "
-                      "1.6.1 (client.py, _connect_timeout).",
+                      "until TCP itself times out. The default is that of paho.mqtt.python 1.6.1 "
+                      "(client.py, _connect_timeout).",
                       TimeValue(Seconds(5)),
                       MakeTimeAccessor(&MqttClient::m_connectTimeout),
                       MakeTimeChecker(Time(0)))
         .AddAttribute("SendMaximum",
                       "Maximum number of QoS 1 and 2 messages that a client has in flight; "
                       "additional messages are queued. If the broker's Receive Maximum (MQTT 5) is "
-                      "lower, the lower limit applies. The default is the same as in mosquitto_pub "
-                      "2.0.11 (MOSQ_OPT_SEND_MAXIMUM) and paho.mqtt.python 1.6.1.",
+                      "lower, the lower limit applies. The default is that of mosquitto_pub 2.0.11 "
+                      "(MOSQ_OPT_SEND_MAXIMUM) and paho.mqtt.python 1.6.1.",
                       UintegerValue(20),
                       MakeUintegerAccessor(&MqttClient::m_sendMaximum),
                       MakeUintegerChecker<uint16_t>(1))
@@ -597,11 +596,11 @@ MqttClient::AddConnection(TypeId tid)
                       "Initial delay before a client reconnects. The delay doubles with each "
                       "attempt, up to mqtt.maxReconnectDelay, and is reset once a connection has "
                       "been up for 30 s. 0: the client does not reconnect. A client does not "
-                      "reconnect automatically after the broker has refused it permanently, or "
-                      "after another client has taken over its session. The default delays are "
-                      "those of paho.mqtt.python 1.6 (client.py, reconnect_delay_set); resetting "
-                      "the delay after 30 s of connection is taken from aws-c-mqtt "
-                      "(mqtt5_utils.h).",
+                      "reconnect automatically after an MQTT 5 DISCONNECT that reports a session "
+                      "takeover, or after a CONNACK that refuses it (except for an unavailable or "
+                      "busy server, or an exceeded connection rate). The default delays are from "
+                      "paho.mqtt.python 1.6 (client.py, reconnect_delay_set), and the reset after "
+                      "30 s is from aws-c-mqtt (mqtt5_utils.h).",
                       TimeValue(Seconds(1)),
                       MakeTimeAccessor(&MqttClient::m_reconnectDelay),
                       MakeTimeChecker(Time(0)))
