@@ -42,7 +42,7 @@ WORDS = {
     r"block\.consensus": "time to agree on a block", r"([^.]+)\.sent": "data sent by a {0}",
     r"block\.interval": "time between blocks", r"block\.bytes": "size of a block", r"stream\.stalled": "stall time",
     r"energy\.([^.]+)\.(reading|operation|message|request|transaction)": "{0} energy per {1}",
-    r"battery\.([^.]+)\.power": "{0} power draw",
+    r"battery\.([^.]+)\.power": "power draw per {0}",
     r"energy\.([^.]+)\.power": "{0} power", r"([^.]+)\.cpu_time": "{0} CPU time", r"([^.]+)\.memory": "{0} memory"}
 EVENT_WORDS = {"forked": "commits of forged blocks", "rejected": "rejections by peers", "refused": "refusals",
                "fork": "blocks on which honest orderers differ", "complaint": "requests for a view change",

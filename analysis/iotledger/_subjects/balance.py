@@ -27,7 +27,7 @@ LOST, NO_SUBSCRIBER = "lost", "no-subscriber"
 HEADS = {OK: "delivered", LOST: "lost", IN_FLIGHT: "in flight", NO_SUBSCRIBER: "no subscriber"}  # of the outcomes
 MANY = 0.01  # share of a group's messages in flight at the end, above which a sentence points them out
 TITLE = "message balance: outcomes of MQTT messages by publisher group, counted once per subscriber"
-NOTE = "The loss includes in-flight messages that an outage still blocks at the end of the run."
+NOTE = "The column 'loss' also counts in-flight messages that an outage still blocks when the run ends."
 
 
 class Balance(Subject):

@@ -100,9 +100,9 @@ class Battery(Subject):
                                         for label, own in powers.items()})
                   for _, words in USES.values() if any(words in own for own in powers.values())]
         yield Section("Battery life", " ".join([
-            "Battery life is the usable energy divided by the mean power. The start-up column shows the energy used "
-            "before the measurement; battery life ignores this energy. An empty battery does not stop its "
-            "node.", *_doubts(tables)]), tables=[_lives(tables), _shares(tables)])
+            "Battery life is a battery's usable energy divided by its mean power draw. The start-up column "
+            "shows the energy per node used before power measurement began; battery life ignores this energy. An empty "
+            "battery does not stop its node.", *_doubts(tables)]), tables=[_lives(tables), _shares(tables)])
         if series:
             bars = panels.bars("use of the battery's energy", series, "1", is_share=True, is_stacked=True)
             plot = next(iter((bars.plots or {}).values()))

@@ -62,9 +62,9 @@ class Blocks(Subject):
                    ("transactions", "bytes", "interval", "consensus", "commit"))]
                 for point in points_in(blocks)]
         yield Section(
-            "Blocks", f"{name_first_run(tables, blocks)}This section covers the blocks that contain transactions of "
-            "the workload, on all channels. Blocks that configure a channel or deploy a chaincode are excluded. The "
-            "table shows mean values per block.",
+            "Blocks", f"{name_first_run(tables, blocks)}This section covers blocks with workload "
+            "transactions, on all channels. Blocks that configure a channel or deploy a chaincode are excluded. The "
+            "table shows the block count and means per block.",
             {"cut-reasons": _cut_reasons(blocks, *_places(tables, blocks, figures.layout(summary, tables.keys))),
              "block-sizes": _sizes(tables.of_first_run(blocks, "cut_s"), events.faults(tables),
                                    WHOLE_PAGE if is_wide else HALF_PAGE)},

@@ -50,9 +50,9 @@ def over_time(tables: Tables, activity: Activity, letters: int = WHOLE_PAGE) -> 
         f"{'each sweep point' if len(courses) == len(tables.points) else 'the first sweep points'}. ")
     yield Section(
         f"{title_of(noun)} over time",
-        f"{runs}The plot shows how many {noun} succeeded "
-        f"{'or failed per second' if 'failed' in ends else 'per second; none failed in the runs shown'}. "
-        f"{'A lost message counts at the time when it was sent. ' * ('failed' in ends and activity.are_messages)}"
+        f"{runs}The curves show how many {noun} of all nodes succeeded "
+        f"{'or failed per second' if 'failed' in ends else 'per second; none failed in the plotted data'}. "
+        f"{'A lost message is plotted at its send time. ' * ('failed' in ends and activity.are_messages)}"
         f"{'Dashed lines mark faults. ' * any(faults.values())}{tables.tell_clock()}".strip(),
         plots, [(end, ENDS[end]) for end in ends], is_wide=is_one)
 

@@ -117,8 +117,8 @@ def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     """The same in the report."""
     if (summary["unit"] == "J").any():
         table = _table(tables, summary)
-        yield Section("Energy", "Total energy of all nodes with the same role, divided by the number of items (such as "
-                      "readings) that the column 'per' names. The column 'energy' is the sum of idle energy, "
-                      "additional energy for computation (busy), and radio energy. For nodes that sleep, the sum also "
-                      "includes deep sleep and waking up."
+        yield Section("Energy", "The column 'energy' is the energy of all nodes of a role, divided by the number of "
+                      "items (such as readings) named in the column 'per'. This energy is the sum of idle "
+                      "energy, additional energy for computation (busy), radio energy, and any energy for deep sleep "
+                      "and waking up."
                       + "".join(f" {note}" for note in _notes(tables, table)), tables=[table])

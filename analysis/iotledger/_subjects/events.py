@@ -77,7 +77,7 @@ def show_all(tables: Tables) -> Iterator[Section]:
         shown.append(_listed(tables, notable))
     if len(notable) < len(events) or len(notable) > MAX_EVENTS:
         shown.append(_counted(tables, events))
-        note = f"The counts are rows of events.csv, not messages: one row can report many messages. {note}".strip()
+        note = f"The column 'count' counts rows of events.csv; one row can report many messages. {note}".strip()
     yield Section("Events", note, tables=shown)
 
 

@@ -60,10 +60,10 @@ class Load(Subject):
         which = " of each sweep point" if len(drawn) == len(found) else " of the busiest sweep points"
         yield Section(
             "Bottlenecks",
-            "Utilization of the busiest core, link and disk, and the longest queueing delay. Utilization is averaged "
-            "over each traffic flow, such as one workload round, and the highest average is shown. Warm-up and pauses "
-            "between flows are excluded. A resource with at least "
-            f"{percent(FULL)} utilization is a bottleneck. The plots show the first "
+            "Utilization of the busiest core, link and disk, and the longest queueing delay. The table averages "
+            "utilization separately during each kind of traffic, such as one workload round, and shows the "
+            "highest mean. Warm-up and pauses between rounds are excluded. A resource whose highest mean is "
+            f"at least {percent(FULL)} is a bottleneck. The plots show the first "
             f"run{which * (len(found) != 1)}. {tables.tell_clock()}".strip(),
             dict(_over_time(tables, labels)),
             list(zip(labels.values(), figures.CURVE_COLOURS)) if len(drawn) > 1 else [],

@@ -190,8 +190,8 @@ def _show_latency(found: dict[str, pd.Series], tables: Tables, summary: pd.DataF
         parts = {f"parts-{name}": report_figures.parts(of_operation, figures.title_of(name), frame.title)
                  for name, of_operation in bars.items()}
     yield Section("Latency by stage",
-                  "Mean time that an operation spends in each stage. The stages add up to the mean latency, shown "
-                  "above each bar.", parts,
+                  "Mean time that completed operations spend in each stage. The stages add up to the mean latency, "
+                  "shown above each bar.", parts,
                   report_figures.part_legend(every_bar), has_switch=True, is_wide=bool(frame.curve_keys))
 
 

@@ -104,7 +104,7 @@ def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
                     "Bars", [name for _, name in PATTERNS.values()])
                 note = f". {kind}: {'; '.join(f'{look} {other}' for look, other in zip(looks, others))}"
         yield Section(
-            "Resources by role", "Mean resource usage over all nodes with the same role and all "
+            "Resources by role", "Resource usage per node, averaged over a role's nodes and all "
             f"repetitions{', during the workload' * tables.has_workload}{note}. The CPU value is the utilization of "
             "the whole host on which a node runs.",
             {f"usage-{number}": figure for number, figure in enumerate(_usage(summary, frame, colours, dashes), 1)},
@@ -116,7 +116,7 @@ def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     if nodes or usage.rows:
         yield Section(
             "Resources over time" if nodes else "Resources",
-            f"{name_first_run(tables, tables.resources)}resources.csv contains the values of all nodes and runs. "
+            f"{name_first_run(tables, tables.resources)}resources.csv has the resource usage of all nodes and runs. "
             f"{tables.tell_clock()}".strip(),
             {f"resources-{number}": figure for number, figure in enumerate(
                 _over_time(own, nodes, events.faults(tables)), 1)} if nodes else None,

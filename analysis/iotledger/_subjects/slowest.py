@@ -89,7 +89,7 @@ def show(tables: Tables, activity: Activity, rows: pd.DataFrame, note: str = "")
         f"Tail latency of {nouns}",
         f"The slowest 1 % of successful {nouns}, compared with the other 99 %"
         f"{', in a random sample' * (activity.name in tables.shares)}. "
-        + ("The time shown for each stage is a mean, and the stages add up to the mean latency. "
+        + ("Each group's mean times per stage add up to that group's mean latency. "
            f"{note}".strip() if shown else
            "This result does not break the latency down into stages."),
         {f"slowest-{nouns}-{number}": report_figures.parts(own, heading, across)

@@ -60,8 +60,8 @@ class Telemetry(Activity):
     def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         yield from super().show(tables, summary)
         yield from outages.show(tables, summary)
-        yield from slowest.show(tables, self, tables.telemetry, "The time that a message is queued at its publisher is "
-                                "part of the first stage. The time to cross a bridge between brokers counts as time in "
-                                "the broker.")
+        yield from slowest.show(tables, self, tables.telemetry, "Queueing at the publisher is part of the stage "
+                                "'reach the broker'. Crossing a bridge between brokers is part of the stage 'in the "
+                                "broker'.")
         yield from course.over_time(tables, self)
         yield from course.show_slowest(tables, self, ["publisher"])
