@@ -96,14 +96,14 @@ DescribeDevices()
             "group named meter are named meter1, meter2 …, and the entry hosts.meter configures "
             "their machines."),
         Own("devices.duration", Form::TIME, "3600s",
-            "Maximum run time of the device programs. With a platform section, this period begins "
-            "when the applications start to send requests. Otherwise, with a fabric section, it "
-            "begins when the chaincode can be invoked.")
+            "Maximum run time of the device programs. With a platform section, the programs start "
+            "when the applications start to send requests. With a fabric section but no platform "
+            "section, the programs start when the chaincode can be invoked.")
             .AtLeast(NanoSeconds(1)),
         Own("devices.startSpread", Form::TIME, "1s",
-            "Each device connects after a random delay, drawn uniformly between 0 and this value. "
-            "The device's program starts with the same delay after the period devices.duration "
-            "begins, but not before the first connection attempt has ended."),
+            "Each device connects to its MQTT broker after a random delay, drawn uniformly between "
+            "0 and this value. The start of the device's program is delayed by the same amount, "
+            "and also waits until the first connection attempt has ended."),
         Own("devices.*.program", Form::TEXT, "",
             "Program (a plug-in) that each device of the group runs. If you run the scenario from "
             "a Python script, you can omit this key and pass the program as an argument.")
@@ -147,11 +147,11 @@ DeviceRow::Describe()
     using Row = DeviceRow;
     // clang-format off
     static const auto table = DescribeTable("devices", ResultTable::Join::APPEND,
-        "One row for each call of node.record by a device program. After the fixed columns, there "
-        "is one column for each keyword argument that programs pass to node.record. Omitted "
-        "keywords leave empty cells, and booleans are 0 or 1. The Python API reads a column as "
-        "text if it contains a non-numeric value (such as open or NA), or a number in an unusual "
-        "notation (such as 007, 1.50 or +1).", {
+        "One row for each call of node.record by a device program. Each keyword argument of "
+        "node.record adds a column after those listed here. Omitted keywords leave empty cells, "
+        "and booleans are 0 or 1. The Python API reads a column as text if it contains a "
+        "non-numeric value (such as open or NA), or a number in an unusual notation (such as 007, "
+        "1.50 or +1).", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("time_s", &Row::time, "s", "When node.record was called."),
         Column("node", &Row::node, "", "The device."),
@@ -177,8 +177,8 @@ PublishRow::Describe()
         Column("bytes", &Row::bytes, "B", "Size of the payload."),
         Column("start_s", &Row::start, "s", "When the program called publish."),
         Column("latency_s", &Row::latency, "s",
-            "Time from publishing until the broker's acknowledgement arrived or, with QoS 0, until "
-            "the connection accepted the message. Empty unless the outcome is ok."),
+            "Time from start_s until the broker's final acknowledgement arrived or, with QoS 0, "
+            "until the connection accepted the message. Empty unless the outcome is ok."),
         Column("outcome", &Row::outcome, "",
             "How the publish ended: ok (acknowledged, or sent at QoS 0), refused (the broker does "
             "not accept the message), lost (no connection, or a crash) or unfinished (still "

@@ -28,7 +28,7 @@ DescribePlatform()
         Own("platform.duration", Form::TIME, "600s",
             "How long the applications keep sending service requests. The applications start when "
             "all providers (the devices that offer services) have registered on the ledger, or "
-            "platform.patience has expired.").AtLeast(NanoSeconds(1)),
+            "when the timeout platform.patience expires.").AtLeast(NanoSeconds(1)),
         Own("platform.startSpread", Form::TIME, "1s",
             "Each provider (a device that offers services) starts to register after a random "
             "delay, drawn uniformly between 0 and this value. The delay is measured from when the "
@@ -39,8 +39,8 @@ DescribePlatform()
             "Inactivity timeout during startup. If no further provider (a device that offers "
             "services) registers for this long, the applications start without waiting for the "
             "remaining providers. If enrollment with the certificate authorities stalls for this "
-            "long, the applications send no requests, unless only crashed nodes have yet to "
-            "enroll. In that case, startup continues without the crashed nodes.")
+            "long, the applications send no requests. However, if only crashed nodes have yet to "
+            "enroll, startup continues without them.")
             .AtLeast(MilliSeconds(1)),
         Own("platform.enroll", Form::FLAG, "true",
             "Whether devices and applications first enroll with their organization's certificate "
@@ -48,9 +48,9 @@ DescribePlatform()
             "their Fabric identities are preinstalled."),
         Attribute("platform.orderReads", "PlatformSdk", "OrderReads"),
         Own("platform.gateways.count", Form::COUNT, "0",
-            "Number of MQTT gateways. By default, devices and applications send their calls "
-            "through an MQTT broker to a gateway, which accesses the ledger for them. 0: devices "
-            "and applications access the ledger directly.")
+            "Number of MQTT gateways. Devices and applications with useGateway: true send their "
+            "calls through an MQTT broker to a gateway, which accesses the ledger for them. With 0 "
+            "gateways, they access the ledger directly.")
             .FromZero().UpTo(1000),
         Own("platform.gateways.protocol", Form::CHOICE, "mqtt",
             "Protocol between the MQTT gateways and their clients: plain MQTT messages (mqtt), or "
@@ -67,9 +67,9 @@ DescribePlatform()
         Own("platform.gateways.maxCalls", Form::COUNT, "0",
             "Maximum number of concurrent ledger calls that an MQTT gateway makes for incoming "
             "MQTT requests and messages; the rest are queued. Each service request, or batch of "
-            "requests, counts as two ledger calls toward this limit. 0: the MQTT gateways that use "
-            "the same peer divide 80 % of its concurrency limit (fabric.limits.gatewayService) "
-            "equally.")
+            "requests, counts as two ledger calls toward this limit. With the value 0, the MQTT "
+            "gateways that use the same peer get equal shares of 80 % of that peer's concurrency "
+            "limit (fabric.limits.gatewayService).")
             .FromZero().UpTo(1'000'000),
         Structure("platform.gateways.topics", Shape::RULES, "a rule, or a list of them",
             "A rule, or a list of rules, by which the gateways forward messages from ordinary MQTT "
@@ -108,8 +108,8 @@ DescribePlatform()
         Attribute("platform.providers[].payload", "TimedAction", "AnswerBytes").InBytes()
             .OnlyWith({hasNoStorage}),
         Own("platform.providers[].handler", Form::TEXT, "",
-            "Plug-in that handles the service requests. The plug-in replaces the keys computeTime, "
-            "actTime, variation and payload.")
+            "Plug-in that handles the service requests, instead of the built-in handler configured "
+            "by computeTime, actTime, variation and payload.")
             .OrOwn(OWN_HANDLERS.kind).OnlyWith({{"storage", "none"}}),
         OwnParameters("platform.providers[].parameters", "the handler plug-in"),
         Own("platform.providers[].asks", Form::TEXT, "",
@@ -232,15 +232,14 @@ RequestRow::Describe()
     using Row = RequestRow;
     // clang-format off
     static const auto table = DescribeTable("requests", ResultTable::Join::APPEND,
-        "One row per service request, in order of completion, with a timestamp for each stage. A "
-        "timestamp is empty if the request did not reach that stage. If a request does not pass "
+        "One row per attempt of a service request, in order of completion. The timestamp of a "
+        "stage is empty if the attempt did not reach that stage. If a request does not pass "
         "through an MQTT gateway, the timestamps broker_s, gateway_s and forwarded_s all equal "
-        "start_s. Each retry has its own row, but for requests through an MQTT gateway only the "
-        "last attempt is recorded.", {
+        "start_s. For requests through an MQTT gateway, only the last attempt has a row.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("id", &Row::id, "",
-            "UUID of the request. Requests that an MQTT gateway combined into a batch have the "
-            "same UUID."),
+            "UUID of the request; each retry gets a new one. Requests that an MQTT gateway batched "
+            "together share a UUID."),
         Column("application", &Row::application, "",
             "The requester: an application, a device, or an MQTT gateway that forwards a message "
             "(platform.gateways.topics)."),
@@ -251,7 +250,8 @@ RequestRow::Describe()
             "Name of the requested service. Empty if the column provider is empty."),
         Column("attempt", &Row::attempt, "", "Number of the attempt, from 1."),
         Column("start_s", &Row::start, "s",
-            "When this attempt started. With an MQTT gateway, when the whole request started."),
+            "When this attempt started. For a request through an MQTT gateway, when the requester "
+            "sent its call."),
         Column("broker_s", &Row::atBroker, "s",
             "When the MQTT broker received the application's call."),
         Column("gateway_s", &Row::atGateway, "s",
@@ -270,8 +270,8 @@ RequestRow::Describe()
             "When the orderers had agreed on the request's block. Empty if request_notified_s is "
             "empty."),
         Column("request_committed_s", &Row::requestCommitted, "s",
-            "When the first peer committed the request's block. Empty if request_notified_s is "
-            "empty."),
+            "When the request's block was first committed by any peer. Empty if request_notified_s "
+            "is empty."),
         Column("request_notified_s", &Row::requestNotified, "s",
             "When the provider, or its MQTT gateway, received the request's chaincode event."),
         Column("request_fetched_s", &Row::requestFetched, "s",
@@ -288,17 +288,17 @@ RequestRow::Describe()
             "When the orderers had agreed on the response's block. Empty if response_notified_s is "
             "empty."),
         Column("response_committed_s", &Row::responseCommitted, "s",
-            "When the first peer committed the response's block. Empty if response_notified_s is "
-            "empty."),
+            "When the response's block was first committed by any peer. Empty if "
+            "response_notified_s is empty."),
         Column("response_notified_s", &Row::responseNotified, "s",
             "When the application, or its MQTT gateway, received the response's chaincode event."),
         Column("response_fetched_s", &Row::responseFetched, "s",
             "When the application, or its MQTT gateway, had read the response from the ledger."),
         Column("delivered_s", &Row::delivered, "s", "When the response reached the application."),
         Column("latency_s", &Row::latency, "s",
-            "Time from start_s until the request ended, whatever its outcome."),
+            "Time from start_s until the attempt ended, whatever its outcome."),
         Column("outcome", &Row::outcome, "",
-            "How the request ended: ok (the provider carried out the request), refused (the "
+            "How the attempt ended: ok (the provider carried out the request), refused (the "
             "provider responded with a nonzero status), unavailable (the service was not "
             "registered), timeout (no response arrived) or failed (a transaction failed, the "
             "off-chain data could not be stored, the response could not be read, or the requester "

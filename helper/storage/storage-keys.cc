@@ -45,9 +45,9 @@ DescribeObjectStore()
     // clang-format off
     section.keys = {
         Own("storage.objects.nodes", Form::COUNT, "1",
-            "Number of servers of an IPFS-like object store, named store1, store2 … Each device "
-            "and application that uses the store runs its own IPFS node, and finds the other nodes "
-            "through these bootstrap servers.")
+            "Number of bootstrap servers of an IPFS-like object store, named store1, store2 … Each "
+            "device and application that uses the store runs its own IPFS node, and finds the "
+            "others through these servers.")
             .UpTo(1000),
         Own("storage.objects.pinTime", Form::TIME, "0s",
             "How long the data that an application adds to the object store stays pinned (safe "
@@ -120,9 +120,9 @@ DescribeQueue()
             "(storage.queue.readers), the event appears only if records were lost.", {
             {"count", "Number of records lost."}}},
         {"records-read",
-            "Number of records that the readers (storage.queue.readers) had consumed from the "
-            "message queue by the end of the run. The column detail also says how many records "
-            "were consumed more than once.", {
+            "Number of the message queue's records that the readers (storage.queue.readers) "
+            "consumed during the run. The column detail also says how many records were consumed "
+            "more than once.", {
             {"count", "Number of distinct records consumed."},
             {"seconds", "Maximum latency from producer to reader."}}},
     };

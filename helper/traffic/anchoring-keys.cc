@@ -58,9 +58,10 @@ AnchorRow::Describe()
     using Row = AnchorRow;
     // clang-format off
     static const auto table = DescribeTable("anchors", ResultTable::Join::APPEND,
-        "One row per reading (a publisher's message) that a subscriber should record in a ledger "
-        "transaction (see traffic.subscribers[].anchorEvery). A reading has a row even if it never "
-        "reached the subscriber. A timestamp is empty if the reading did not reach that stage.", {
+        "One row for each reading (a publisher's message) and each subscriber that should record "
+        "it on the ledger (see traffic.subscribers[].anchorEvery). A reading has a row even if it "
+        "never reached the subscriber. A timestamp is empty if the reading did not reach that "
+        "stage.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("publisher", &Row::publisher, "", "The node that published the reading."),
         Column("reading", &Row::reading, "",
@@ -86,18 +87,17 @@ AnchorRow::Describe()
             "Time from sent_s to committed_s. Empty unless the outcome is ok."),
         Column("outcome", &Row::outcome, "",
             "What happened to the reading: ok (committed as valid), lost (in MQTT), unsubmitted "
-            "(it arrived after the timeout traffic.patience had expired, so the subscriber "
-            "submitted no transaction), failed (the subscriber got an error, and no peer committed "
-            "the transaction), invalid (committed as invalid), unconfirmed (committed as valid, "
-            "but the subscriber got an error) or in-flight (still pending in MQTT or at the ledger "
-            "at the end of the run)."),
+            "(it arrived after the timeout traffic.patience, too late for a transaction), failed "
+            "(the subscriber got an error, and no peer committed the transaction), invalid "
+            "(committed as invalid), unconfirmed (committed as valid, but the subscriber got an "
+            "error) or in-flight (still pending in MQTT or at the ledger at the end of the run)."),
         Column("cause", &Row::cause, "",
             "For a reading that did not arrive, the cause as in balance.csv. For the outcomes failed "
             "and unconfirmed, the gRPC status. For the outcome invalid, the validation code."),
         Column("transaction", &Row::transaction, "",
-            "Index of the reading's transaction. The transaction's row in transactions.csv has "
-            "this value in the column id, and the word traffic in the column round. Empty if the "
-            "reading was not submitted."),
+            "Index of the reading's transaction. In transactions.csv, that transaction has the "
+            "same run, the round named traffic, and this index as its id. Empty if the reading was "
+            "not submitted."),
     });
     // clang-format on
     return table;

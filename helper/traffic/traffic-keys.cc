@@ -32,8 +32,8 @@ DescribeTraffic()
             "when the clients have connected. If no further client connects for this long after "
             "traffic.startSpread has passed, publishing starts anyway. After publishing has ended, "
             "the run waits for the remaining messages until none has arrived for this long. Choose "
-            "a timeout that allows for a client's reconnect delay, which can reach "
-            "mqtt.maxReconnectDelay.").AtLeast(MilliSeconds(1)),
+            "a timeout above mqtt.maxReconnectDelay, so that clients can "
+            "reconnect.").AtLeast(MilliSeconds(1)),
         Structure("traffic.subscribers", Shape::GROUPS, "a group of nodes, or a list of them",
             "A group of subscribers, or a list of groups. The nodes are named subscriber1, "
             "subscriber2 … The key network.trunk configures the subscribers' links. Default: one "
@@ -50,17 +50,16 @@ DescribeTraffic()
             "the reading on the ledger. The scenario needs a fabric section, and publishing starts "
             "when the chaincode can be invoked. Default: the group does not use the ledger."),
         Own("traffic.subscribers[].organization", Form::TEXT, "",
-            "For subscribers that record messages on the ledger (see anchorEvery): the "
-            "organization that issues their Fabric identities. The subscribers use that "
-            "organization's first channel, and its peers as Fabric gateways. Default: the nodes "
-            "are assigned round-robin to all organizations."),
+            "The organization that issues the subscribers' Fabric identities, if the group sets "
+            "anchorEvery. The subscribers use that organization's first channel, and its peers as "
+            "Fabric gateways. Default: the nodes are assigned round-robin to all organizations."),
         Own("traffic.subscribers[].operation", Form::TEXT, "",
-            "For subscribers that record messages on the ledger (see anchorEvery): the entry of "
-            "workload.operations that they invoke for each such message. The operation's arguments "
-            "can contain ${argument:publisher}, ${argument:reading} (the message's sequence "
-            "number), ${argument:topic}, ${argument:payload} and ${argument:digest} (the payload's "
-            "SHA-256 in hexadecimal). Default: the digest is stored under a new key, by "
-            "CreateAsset (chaincode asset-transfer-basic) or Put (chaincode key-value)."),
+            "The entry of workload.operations that a subscriber invokes to record a message on the "
+            "ledger (see anchorEvery). The operation's arguments can contain "
+            "${argument:publisher}, ${argument:reading} (the message's sequence number), "
+            "${argument:topic}, ${argument:payload} and ${argument:digest} (the payload's SHA-256 "
+            "in hexadecimal). Default: the digest is stored under a new key, by CreateAsset "
+            "(chaincode asset-transfer-basic) or Put (chaincode key-value)."),
         Structure("traffic.publishers", Shape::GROUPS, "a group of nodes, or a list of them",
             "A group of publishers, or a list of groups. The nodes are named publisher1, "
             "publisher2 …"),
@@ -88,10 +87,10 @@ DescribeTraffic()
             {"count", "Number of messages."},
             {"cause", "The cause, as in balance.csv."}}},
         {"telemetry-heard",
-            "Recovery time after an outage: how long it took until messages from all affected "
-            "publishers arrived again. The event is written at the end of the run, once per outage "
-            "that affected messages. The column node names the first of the nodes that the outage "
-            "took down.", {
+            "Recovery time after an outage of brokers, publishers or subscribers: the time until "
+            "each affected publisher's messages reached its subscribers again. The event is "
+            "written at the end of the run, once per outage that affected messages. The column "
+            "node names one of the nodes that were down.", {
             {"seconds",
                 "Recovery time from the end of the outage, rounded to milliseconds. Empty if an "
                 "affected publisher's messages never arrived again."}}},
@@ -117,9 +116,10 @@ TelemetryRow::Describe()
     using Row = TelemetryRow;
     // clang-format off
     static const auto table = DescribeTable("telemetry", ResultTable::Join::APPEND,
-        "Each message from traffic.publishers has one row per subscriber to its topic. The three "
-        "stages (to_broker_s, in_broker_s and to_subscriber_s) add up to the latency. A stage's "
-        "column is empty if the message did not complete that stage.", {
+        "Each message from traffic.publishers has one row per subscriber to its topic; a shared "
+        "subscription counts as one subscriber. The three stages (to_broker_s, in_broker_s and "
+        "to_subscriber_s) add up to the latency. A stage's column is empty if the message did not "
+        "complete that stage.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("publisher", &Row::publisher, "", "The node that published the message."),
         Column("receiver", &Row::receiver, "",
@@ -137,20 +137,21 @@ TelemetryRow::Describe()
             "What happened to the message: ok (delivered), lost, or in-flight (still queued or in "
             "transit at the end of the run)."),
         Column("to_broker_s", &Row::toBroker, "s",
-            "First stage of the latency: from publishing until the complete message first reaches "
-            "the publisher's broker. This stage includes the publisher's waits for a connection, "
-            "for a free slot in its in-flight window, and for TCP retransmissions."),
+            "First stage of the latency: from sent_s until the complete message first reaches the "
+            "publisher's broker. This stage includes the publisher's waits for a connection, for a "
+            "free slot in its in-flight window, and for TCP retransmissions."),
         Column("in_broker_s", &Row::inBroker, "s",
             "Second stage of the latency: from the message's arrival at the broker until a broker "
             "sends it to the subscriber. If the broker sends the message more than once, the stage "
-            "ends with the last transmission. This stage includes forwarding over bridges and the "
-            "time in the broker's queue for the subscriber. The stage also includes waiting for "
-            "the broker's CPU, for an offline subscriber, or for the publisher's PUBREL (QoS 2)."),
+            "ends with the last transmission. This stage includes forwarding over bridges, queuing "
+            "at the broker, and waiting for the broker's CPU, for an offline subscriber, or for "
+            "the publisher's PUBREL (QoS 2)."),
         Column("to_subscriber_s", &Row::toSubscriber, "s",
             "Third stage of the latency: from when the broker sends the message until the "
             "subscriber's application receives it. At QoS 2, this stage includes the round trip "
             "until the broker's PUBREL arrives."),
-        Column("cause", &Row::cause, "", "Why the message has not arrived, as in balance.csv."),
+        Column("cause", &Row::cause, "",
+            "Why the message has not arrived (see the column cause of balance.csv)."),
     });
     // clang-format on
     return table;

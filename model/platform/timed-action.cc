@@ -47,7 +47,7 @@ TimedAction::GetTypeId()
                           MakeDoubleAccessor(&TimedAction::m_variation),
                           MakeDoubleChecker<double>(0, 10))
             .AddAttribute("AnswerBytes",
-                          "Size of the service's response [B].",
+                          "Size of the return value in each response [B].",
                           UintegerValue(2),
                           MakeUintegerAccessor(&TimedAction::m_answerBytes),
                           MakeUintegerChecker<uint32_t>(0, 10'000'000));

@@ -39,32 +39,31 @@ ArrivalSchedule::GetTypeId()
             .AddConstructor<ArrivalSchedule>()
             .AddAttribute("Arrivals",
                           "Arrival process of the messages or requests: periodic, poisson, bursts "
-                          "or recorded. A scenario can also name a plug-in.",
+                          "or recorded. The value can also name a plug-in that generates the "
+                          "arrival times.",
                           StringValue("periodic"),
                           MakeStringAccessor(&ArrivalSchedule::m_arrivals),
                           MakeStringChecker())
             .AddAttribute("Interval",
                           "Time between a node's consecutive messages or requests. With poisson "
-                          "arrivals, this value is the mean. With bursts, it applies within each "
-                          "burst.",
+                          "arrivals, this value is the mean. With bursts, it is the spacing within "
+                          "a burst.",
                           TimeValue(Seconds(10)),
                           MakeTimeAccessor(&ArrivalSchedule::m_interval),
                           MakeTimeChecker(MicroSeconds(1)))
             .AddAttribute("Jitter",
-                          "Maximum random delay of each message or request, drawn uniformly. "
-                          "Jitter applies only to periodic arrivals.",
+                          "With periodic arrivals, each message or request is delayed by a "
+                          "uniformly random time up to this value.",
                           TimeValue(Time()),
                           MakeTimeAccessor(&ArrivalSchedule::m_jitter),
                           MakeTimeChecker(Time()))
             .AddAttribute("BurstLength",
-                          "Mean duration of a burst. This key applies only with `arrivals: "
-                          "bursts`.",
+                          "Mean duration of a burst (only with `arrivals: bursts`).",
                           TimeValue(Minutes(1)),
                           MakeTimeAccessor(&ArrivalSchedule::m_burstLength),
                           MakeTimeChecker(MicroSeconds(1)))
             .AddAttribute("Pause",
-                          "Mean pause between two bursts. This key applies only with `arrivals: "
-                          "bursts`.",
+                          "Mean pause between two bursts (only with `arrivals: bursts`).",
                           TimeValue(Minutes(9)),
                           MakeTimeAccessor(&ArrivalSchedule::m_pause),
                           MakeTimeChecker(Time()));

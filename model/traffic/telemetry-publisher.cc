@@ -61,9 +61,10 @@ TelemetryPublisher::GetTypeId()
                           // An MQTT packet holds at most 268,435,455 B (MQTT 3.1.1, 2.2.3).
                           MakeUintegerChecker<uint64_t>(ID_SIZE, 268000000))
             .AddAttribute("Qos",
-                          "MQTT quality of service (QoS) of the published messages or the "
-                          "subscriptions. Default: the scenario's mqtt.qos. The client uses a "
-                          "persistent session at QoS 1 and 2, and a clean session at QoS 0.",
+                          "MQTT quality of service (QoS) of a publisher's messages, or of a "
+                          "subscriber's subscriptions. Default: the scenario's mqtt.qos. The "
+                          "client uses a persistent session at QoS 1 and 2, and a clean session at "
+                          "QoS 0.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&TelemetryPublisher::m_qos),
                           MakeUintegerChecker<uint8_t>(0, 2))
@@ -82,10 +83,10 @@ TelemetryPublisher::GetTypeId()
                           MakeUintegerAccessor(&TelemetryPublisher::m_batch),
                           MakeUintegerChecker<uint32_t>(1, 10000))
             .AddAttribute("AwakeTimeout",
-                          "Maximum time that a publisher with `sleep: true` tries to deliver its "
-                          "messages before it sleeps again. Unacknowledged QoS 1 and 2 messages "
-                          "are then kept for the next connection, and unsent QoS 0 messages are "
-                          "lost.",
+                          "Maximum time per wake-up that a publisher with `sleep: true` tries to "
+                          "deliver its messages. After this timeout, it keeps unacknowledged QoS 1 "
+                          "and 2 messages for the next connection, and drops unsent QoS 0 "
+                          "messages.",
                           TimeValue(Seconds(30)),
                           MakeTimeAccessor(&TelemetryPublisher::m_awakeTimeout),
                           MakeTimeChecker(MilliSeconds(1)))

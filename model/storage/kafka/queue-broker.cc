@@ -150,8 +150,8 @@ QueueBroker::AddReplication(TypeId tid)
 {
     return tid
         .AddAttribute("MinInsyncReplicas",
-                      "Minimum number of replicas that must have a record before a producer with "
-                      "acks=all gets its acknowledgement (Kafka 3.9, min.insync.replicas).",
+                      "Minimum number of in-sync replicas that a partition needs to accept records "
+                      "sent with acks=all (Kafka 3.9, min.insync.replicas).",
                       UintegerValue(1),
                       MakeUintegerAccessor(&QueueBroker::m_minInsyncReplicas),
                       MakeUintegerChecker<uint32_t>(1))

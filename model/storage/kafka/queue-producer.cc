@@ -78,9 +78,8 @@ QueueProducer::AddDelivery(TypeId tid)
     return tid
         .AddAttribute("Acks",
                       "Which replicas must have a record before the producer considers it sent: 1 "
-                      "(the leader) or all (the in-sync replicas). The value 0 (no "
-                      "acknowledgement) is available only in C++, not in scenarios. Source: Kafka "
-                      "3.9, acks.",
+                      "(the leader) or all (the in-sync replicas), as with acks in Kafka 3.9. Only "
+                      "C++ programs can set 0 (no acknowledgement).",
                       StringValue("all"),
                       MakeStringAccessor(&QueueProducer::SetAcks, &QueueProducer::GetAcks),
                       MakeStringChecker())
