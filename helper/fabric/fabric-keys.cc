@@ -109,7 +109,7 @@ DescribeFabric()
             "timeout expires, the run fails. Default: 30s.").AtLeast(Seconds(1)).Optional(),
         Own("fabric.startDate", Form::TEXT, "",
             "Simulated calendar time at the start of the run: a date such as 2027-03-01, or a date "
-            "and time such as 2027-03-01T08:30:00Z. The default time zone is UTC. Transaction "
+            "and time such as 2027-03-01T08:30:00Z. A time without a zone is UTC. Transaction "
             "timestamps, the placeholder ${time} and the clock of Caliper workload modules start "
             "from this date. Certificates are valid for ten years, starting one day before this "
             "date. If real programs connect to the simulation, choose a date within the last ten "
@@ -155,8 +155,8 @@ DescribeFabric()
             "Access control lists: the policy for each resource of a peer, such as { event/Block: "
             "/Channel/Application/Writers }. Omitted resources have Fabric's defaults."),
         Own("fabric.BatchTimeout", Form::TIME, "2s",
-            "Maximum time from the first transaction of a block until the block is cut. BFT uses "
-            "fabric.SmartBFT.RequestBatchMaxInterval instead.")
+            "Maximum time from when the leading orderer receives a block's first transaction until "
+            "the block is cut. BFT uses fabric.SmartBFT.RequestBatchMaxInterval instead.")
             .AtLeast(MicroSeconds(1)),
         Own("fabric.BatchSize.MaxMessageCount", Form::COUNT, "500",
             "Maximum number of transactions in a block."),
@@ -217,7 +217,8 @@ DescribeFabric()
             .AtLeast(MilliSeconds(1)),
         smartBft("ViewChangeTimeout", Form::TIME, "20s",
             "If a view change (a change of leader) exceeds this timeout, the orderers abandon it "
-            "and start another. Each consecutive failure adds this value to the timeout.")
+            "and start another. After n consecutive failures, the timeout is n + 1 times this "
+            "value.")
             .AtLeast(MilliSeconds(1)),
         smartBft("LeaderHeartbeatTimeout", Form::TIME, "60s",
             "If a follower receives no message from the leader for this long, it requests a view "
@@ -225,7 +226,7 @@ DescribeFabric()
             .AtLeast(MilliSeconds(1)),
         smartBft("LeaderHeartbeatCount", Form::COUNT, "10",
             "Number of heartbeats that an idle leader sends within LeaderHeartbeatTimeout. The "
-            "leader never sends more than one per second.").UpTo(10'000),
+            "leader sends at most one heartbeat per second.").UpTo(10'000),
         smartBft("CollectTimeout", Form::TIME, "1s",
             "After an orderer has fetched missing blocks, it waits at most this long for the other "
             "orderers to report their current view numbers.").AtLeast(MilliSeconds(1)),
@@ -326,7 +327,7 @@ DescribeFabric()
             "Name of the profile in fabric.configtx that describes the orderers' system channel. "
             "This key applies to files for Fabric before 2.3, whose channel profile has no Orderer "
             "section. With the value none, the simulator uses the profile that defines the "
-            "channel's consortium; if several do, exactly one of them must use Raft.")
+            "channel's consortium; if several do, it uses the only one with Raft.")
             .NotSwept(),
         Own("fabric.costs", Form::TEXT, "none",
             "Cost profile, which gives the processing times of Fabric's peers, orderers and "
@@ -379,10 +380,10 @@ DescribeFabric()
         {"expire", Target::ROLES, "a client", {},
             "The certificate of a ledger client expires.", true},
         {"forge-endorsement", Target::ROLES, "a client", {"forgery", "until"},
-            "A client tampers with transactions after they have been endorsed.", true},
+            "A client tampers with its own transactions between endorsement and submission.", true},
         {"remove-consenter", Target::ROLES, "an orderer or leader", {"until"},
             "An administrator removes an orderer from the consenters of all channels (Raft only). "
-            "The orderer is added again at the time given in the field until."},
+            "If the field until is set, the orderer is added again then."},
         {"replay", Target::ROLES, "a client", {"until"},
             "A client resubmits the valid transactions that it finds in new blocks.", true},
         {"revoke", Target::ROLES, "a client", {},
@@ -390,13 +391,13 @@ DescribeFabric()
     };
     section.events = {
         {"load-began",
-            "The ledger's startup is complete, and the chaincode can now be invoked. The times of "
-            "faults that target a node (faults[].node) are measured from this event."},
+            "The ledger's startup is complete, and the chaincode can now be invoked. If a fault "
+            "has the field node, its times at and until count from this event."},
         {"leader-elected", "This orderer became the leader of a Raft term or of a BFT view.", {
             {"channel", "The channel."}}},
         {"leader-stepped-down",
-            "This Raft leader became a follower, for example because it lost its quorum, learned "
-            "of a later term or transferred its leadership.", {
+            "This Raft leader became a follower, for example because it lost its quorum or learned "
+            "of a later term.", {
             {"channel", "The channel."}}},
         {"complaint", "A BFT orderer requested a view change (a new leader).", {
             {"channel", "The channel."},
@@ -426,15 +427,14 @@ DescribeFabric()
             {"channel", "The channel."},
             {"peer", "The orderer that wrote its block first."}}},
         {"messages-lost",
-            "Transactions were lost because the leading orderer failed or lost its leadership. The "
-            "ordering service had acknowledged these transactions to clients, but had not yet "
-            "ordered them.", {
+            "Transactions were lost because the leading orderer failed or lost its leadership. "
+            "They had been acknowledged to clients, but not yet ordered.", {
             {"channel", "The channel."},
             {"count", "Number of lost transactions."}}},
         {"commits-resumed",
             "A peer committed the first block that was cut after the leading orderer crashed or "
-            "stopped. If the leader changed for another reason, the event marks the commit of the "
-            "first block that reached consensus after the election.", {
+            "stopped. If the leader changed without a crash or stop, the event marks the commit of "
+            "the first block that reached consensus after the election.", {
             {"channel", "The channel."},
             {"seconds",
                 "Time since the leader crashed or stopped or, if it was replaced for another "
@@ -481,17 +481,14 @@ DescribeFabric()
             {"channel", "The channel."},
             {"count", "Number of write sets."}}},
         {"forked",
-            "A peer committed a block that differs from the one that the orderers agreed on. If "
-            "the orderers themselves disagree, the peer's block is compared with that of the "
-            "lowest-numbered orderer that has a block with that number.", {
+            "A peer committed a block that differs from the one that the orderers agreed on.", {
             {"channel", "The channel."}}},
-        {"compromise", "A compromised orderer started to behave maliciously."},
+        {"compromise", "This orderer started to behave maliciously."},
         {"compromise-ended", "The compromised orderer behaves correctly again."},
         {"forge-endorsement", "The client started to forge endorsements."},
         {"forge-endorsement-ended", "The client stopped forging endorsements."},
         {"replay",
-            "The client started a replay attack: it resubmits the valid transactions that it finds "
-            "in new blocks."},
+            "The client started to resubmit the valid transactions that it finds in new blocks."},
         {"replay-ended", "The client stopped replaying transactions."},
         {"expire", "The client's certificate expired."},
         {"revoke", "The client's certificate was put on its organization's revocation list."},
@@ -509,8 +506,8 @@ DescribeFabric()
             {"channel", "The channel."},
             {"cause", "The error message."}}},
         {"consenter-added",
-            "The orderer was added to a channel's consenters. The event can follow the change by "
-            "about 1 s.", {
+            "The orderer was added to a channel's consenters. The event can be logged about 1 s "
+            "late.", {
             {"channel", "The channel."},
             {"count", "Number of consenters after the change."}}},
         {"remove-consenter",
@@ -522,8 +519,8 @@ DescribeFabric()
             {"channel", "The channel."},
             {"cause", "The error message."}}},
         {"consenter-removed",
-            "The orderer was removed from a channel's consenters. The event can follow the change "
-            "by about 1 s.", {
+            "The orderer was removed from a channel's consenters. The event can be logged about 1 "
+            "s late.", {
             {"channel", "The channel."},
             {"count", "Number of consenters after the change."}}},
     };
@@ -559,13 +556,12 @@ TransactionRow::Describe()
         "One row per transaction or query of a simulated client, in order of completion. The "
         "timestamp of a stage is empty if the transaction did not reach that stage. For a retried "
         "transaction, submit_s and latency_s cover all attempts, and the other columns describe "
-        "the last one.", {
+        "the last attempt.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("round", &Row::round, "",
-            "Label of the round. If the transaction is not part of a workload round, this column "
-            "names the scenario section that defines the sender: platform, devices, traffic or "
-            "keyVerification."),
-        Column("id", &Row::id, "", "Index of the transaction within its round, from 0."),
+            "Label of the workload round or, for transactions outside rounds, the scenario section "
+            "that defines the sender: platform, devices, traffic or keyVerification."),
+        Column("id", &Row::id, "", "Index of the transaction within its run and round, from 0."),
         Column("client", &Row::client, "", "The client that sent the transaction."),
         Column("operation", &Row::operation, "",
             "The operation (a named chaincode call) that the transaction invokes or, if there is "
@@ -583,16 +579,19 @@ TransactionRow::Describe()
         Column("committed_s", &Row::committed, "s",
             "When the client's CommitStatus call succeeded or, with the SDK fabric-network, when "
             "the commit event arrived. The commit event can arrive before Submit is acknowledged."),
-        Column("end_s", &Row::ended, "s", "When the transaction ended."),
+        Column("end_s", &Row::ended, "s",
+            "When the transaction succeeded or failed at the client."),
         Column("latency_s", &Row::latency, "s", "Time from submit_s to end_s."),
         Column("block", &Row::block, "",
             "Number of the transaction's block in its channel. Empty if committed_s is empty."),
         Column("code", &Row::code, "",
             "Result code: VALID or another TxValidationCode for a write, OK for a read, or the "
             "gRPC status of the call that failed."),
-        Column("envelope_bytes", &Row::envelope, "B", "Size of the submitted transaction."),
+        Column("envelope_bytes", &Row::envelope, "B",
+            "Size of the transaction's envelope. 0 for a query."),
         Column("proposal_bytes", &Row::proposal, "B", "Size of the signed proposal."),
-        Column("response_bytes", &Row::response, "B", "Size of the chaincode's response."),
+        Column("response_bytes", &Row::response, "B",
+            "Size of the payload in the chaincode's response."),
         Column("attempts", &Row::attempts, "",
             "Number of attempts, including the first. It can exceed 1 only if "
             "workload.conflictRetries is set."),
@@ -615,7 +614,7 @@ UnconfirmedRow::Describe()
         "status during the run.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("round", &Row::round, "", "Label of the workload round, as in transactions.csv."),
-        Column("id", &Row::id, "", "Index of the transaction within its round, from 0."),
+        Column("id", &Row::id, "", "Index of the transaction within its run and round, from 0."),
         Column("client", &Row::client, "", "The client that sent the transaction."),
         Column("channel", &Row::channel, "", "Channel of the transaction."),
         Column("endorsed_s", &Row::endorsed, "s", "When the client had received the endorsements."),
@@ -665,9 +664,9 @@ BlockRow::Describe()
             "Block number. The genesis block (number 0) has no row."),
         Column("reason", &Row::reason, "",
             "Why the block was cut: count (it reached MaxMessageCount), bytes (the next "
-            "transaction would not fit), timeout (the batch timeout expired), oversize (a "
-            "transaction exceeded PreferredMaxBytes) or config (a configuration update needed its "
-            "own block)."),
+            "transaction would exceed the block size limit), timeout (the batch timeout expired), "
+            "oversize (a transaction exceeded PreferredMaxBytes) or config (a configuration update "
+            "needed its own block)."),
         Column("transactions", &Row::transactions, "",
             "Number of transactions in the block, including invalid ones and those of real "
             "programs (iot-ledger serve)."),
@@ -696,15 +695,15 @@ DecisionRow::Describe()
     using Row = DecisionRow;
     // clang-format off
     static const auto table = DescribeTable("decisions", ResultTable::Join::APPEND,
-        "One row per block that a BFT leader proposed and saw reach consensus. The timestamps "
-        "proposed_s and decided_s correspond to entries in a real Fabric leader's log. The file is "
-        "not written if it would be empty.", {
+        "One row per block that a BFT leader proposed and saw reach consensus. Without rows, no "
+        "file is written.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("channel", &Row::channel, "", "Channel of the block."),
-        Column("block", &Row::block, "", "Block number, as in blocks.csv."),
+        Column("block", &Row::block, "", "Block number within the channel."),
         Column("leader", &Row::leader, "", "The orderer that proposed the block."),
         Column("proposed_s", &Row::proposed, "s",
-            "When the leader had verified its proposal and written it to the write-ahead log."),
+            "When the leader had verified its proposed block and written it to the write-ahead "
+            "log."),
         Column("decided_s", &Row::decided, "s", "When the leader had received BFT commit messages "
                                                 "from a quorum of orderers."),
     });
@@ -748,17 +747,18 @@ ConflictRow::Describe()
     using Row = ConflictRow;
     // clang-format off
     static const auto table = DescribeTable("conflicts", ResultTable::Join::APPEND,
-        "One row per read conflict that was reported to a client. A retried transaction can have "
-        "several rows. If a real program sent the transaction through iot-ledger serve, the "
-        "conflict is recorded when the first peer commits the block. In such a row, the column "
-        "round contains the word guests, and id is the transaction's index in the block. The "
-        "column client then contains the common name in the sender's certificate, and operation "
-        "the chaincode function.", {
+        "One row per transaction attempt whose client was notified of a read conflict. If a real "
+        "program sent the transaction through iot-ledger serve, the conflict is recorded when the "
+        "first peer commits the block. For a real program, the column round is 'guests', id is the "
+        "transaction's index in the block, and client is the common name in the sender's "
+        "certificate.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("time_s", &Row::time, "s", "When the client was notified of the conflict."),
         Column("round", &Row::round, "", "Round of the transaction, as in transactions.csv."),
-        Column("id", &Row::id, "", "Index of the transaction, as in transactions.csv."),
-        Column("attempt", &Row::attempt, "", "Number of the attempt, from 1."),
+        Column("id", &Row::id, "",
+            "Index of the transaction within its round. Join with transactions.csv on run, round "
+            "and id."),
+        Column("attempt", &Row::attempt, "", "Attempt number, from 1; the first retry is 2."),
         Column("client", &Row::client, "", "The client that sent the transaction."),
         Column("operation", &Row::operation, "",
             "The operation (a named chaincode call) that the transaction invokes or, if there is "
@@ -780,9 +780,8 @@ ConflictRow::Describe()
             "same block changed the data that this transaction read. earlier-block: a previous "
             "block had already changed that data."),
         Column("collection", &Row::collection, "",
-            "Private data collection of the key. Empty for the public state. Blocks contain only "
-            "the hash of a key in a collection, but the column key shows the key itself if any "
-            "peer has seen it."),
+            "Private data collection of the key. Empty for the public state. For a collection, the "
+            "column key shows the key's hash only if no peer knows the key itself."),
     });
     // clang-format on
     return table;
@@ -803,8 +802,10 @@ DisagreementRow::Describe()
             "Round of the transaction, as in transactions.csv. The columns round, id, attempt, "
             "client, operation and code are empty if a real program sent the transaction through "
             "iot-ledger serve."),
-        Column("id", &Row::id, "", "Index of the transaction, as in transactions.csv."),
-        Column("attempt", &Row::attempt, "", "Number of the attempt, from 1."),
+        Column("id", &Row::id, "",
+            "Index of the transaction within its round. Join with transactions.csv on run, round "
+            "and id."),
+        Column("attempt", &Row::attempt, "", "Attempt number, from 1; the first retry is 2."),
         Column("client", &Row::client, "", "The client that sent the transaction."),
         Column("operation", &Row::operation, "",
             "The operation (a named chaincode call) that the transaction invokes or, if there is "
@@ -827,8 +828,8 @@ DisagreementRow::Describe()
             "written-value or private-hash, written-keys, key-policy, read-keys, range-bounds, "
             "event, response, chaincode-version, other."),
         Column("namespace", &Row::owner, "",
-            "The chaincode that owns the key. Empty if the difference concerns no key or range "
-            "query."),
+            "The chaincode that owns the key on which the endorsers differ. Empty if the "
+            "difference concerns no key or range query."),
         Column("collection", &Row::collection, "",
             "The key's private data collection. Empty for the public state."),
         Column("key", &Row::key, "",
@@ -847,9 +848,10 @@ DisagreementRow::Describe()
         Column("other_height", &Row::otherHeight, "",
             "Ledger height of the disagreeing peer (other_peer)."),
         Column("other_value", &Row::otherValue, "",
-            "Same as the column value, but for the disagreeing peer (other_peer)."),
+            "The differing part of the disagreeing peer's (other_peer) result."),
         Column("differences", &Row::differences, "",
-            "Total number of differences between the two results."),
+            "Number of items, such as read versions, written values or the response, that differ "
+            "between the two endorsers' results."),
     });
     // clang-format on
     return table;

@@ -28,11 +28,11 @@ DescribeWorkload()
             "divided among the workers.")
             .UpTo(MOST_WORKERS),
         Own("workload.clients", Form::COUNT, "10",
-            "Number of Fabric clients that send the workload. Each client has its own connections "
-            "and, unless workload.identities is less than this number, its own identity. Default "
-            "with a Caliper benchmark file or workload module: one client per worker, but at least "
-            "one per gateway peer. With workload.network, each worker by default has one client "
-            "per identity in that file.").UpTo(MOST_CLIENTS),
+            "Total number of Fabric clients that send the workload. Each client has its own "
+            "connections and, unless workload.identities is less than this number, its own "
+            "identity. Default with a Caliper benchmark file or workload module: one client per "
+            "worker, but at least one per gateway peer. With workload.network, each worker by "
+            "default has one client per identity in that file.").UpTo(MOST_CLIENTS),
         Structure("workload.gateways", Shape::TEXTS,
             "a list of peers such as [peer1.org1, peer1.org2]",
             "Gateway peers, to which the clients are assigned round-robin. Default: all peers, "
@@ -43,9 +43,9 @@ DescribeWorkload()
         Own("workload.identities", Form::COUNT, "100000",
             "Maximum number of client identities. If there are more clients than identities, the "
             "clients share the identities round-robin. With a Caliper benchmark file or workload "
-            "module, the default is 1. If those clients belong to several organizations, or "
-            "workload.network lists several identities, the default is one per entry of "
-            "workload.gateways.").UpTo(MOST_CLIENTS),
+            "module, the default is 1, or one per entry of workload.gateways if the gateways "
+            "belong to several organizations or workload.network lists several "
+            "identities.").UpTo(MOST_CLIENTS),
         Own("workload.connections", Form::CHOICE, "lasting",
             "How clients with the SDK fabric-gateway connect to the gateway peers. lasting: each "
             "client keeps a persistent connection, as a Go application does. caliper: each client "
@@ -103,15 +103,16 @@ DescribeWorkload()
             "chaincode, or an entry of workload.operations."),
         Structure("workload.rounds[].operations", Shape::OWN,
             "operations with their weights, instead of one operation",
-            "Alternative to the key 'operation': a random mix of operations, each with its "
-            "weight."),
+            "Alternative to the key 'operation': operations with relative weights, from which each "
+            "transaction draws one at random."),
         Own("workload.rounds[].module", Form::TEXT, "",
             "Alternative to the key 'operation': a Caliper workload module in JavaScript that "
             "sends the round's transactions. The path is relative to workload.workspace."),
         Structure("workload.rounds[].arguments", Shape::OWN, "a map of arguments",
             "Values of the ${argument:NAME} placeholders in the round's operations. If the round "
             "uses a Caliper workload module, the module receives these values as its "
-            "roundArguments. A string that is valid JSON is parsed before the module receives it."),
+            "roundArguments. A value that is valid JSON reaches the module parsed, not as a "
+            "string."),
         Own("workload.rounds[].readOnly", Form::FLAG, "",
             "Whether the round's operations are queries (true) or transactions to be ordered "
             "(false). This key overrides the operations' own readOnly setting."),
@@ -125,14 +126,14 @@ DescribeWorkload()
             "Number of transactions that a load-generating worker sends as one batch. The worker "
             "consults the round's rate controller once per batch.").UpTo(10'000),
         Structure("workload.rounds[].rateControl", Shape::OWN, "a map of type and opts",
-            "Rate controller, which decides when transactions are sent. It has the fields type and "
-            "opts, as in Caliper."),
+            "Rate controller, which decides when transactions are sent: a map with the fields type "
+            "and opts, as in Caliper. A rate in opts is the total of all workers."),
         Own("workload.rounds[].report", Form::FLAG, "true",
             "Whether the round appears in caliper.csv. Use false for a round that only prepares "
             "data."),
         Own("workload.maxTxNumber", Form::COUNT, "0",
-            "Upper limit on the txNumber of each round, to shorten the rounds without editing "
-            "them. Rounds that set txDuration are not affected. 0: no limit.").FromZero(),
+            "Upper limit on the txNumber of each round; larger values are reduced. Rounds that set "
+            "txDuration are not affected. 0: no limit.").FromZero(),
         Own("workload.maxTxDuration", Form::TIME, "0s",
             "Upper limit on the txDuration of each round; longer rounds are shortened. 0: no "
             "limit."),
@@ -157,11 +158,11 @@ DescribeWorkload()
             "Replacements for the workload modules of a Caliper benchmark file (workload.caliper), "
             "keyed by the module's path. Instead of running the JavaScript module, the simulator "
             "invokes the chaincode operations that the replacement names, so Node.js is not "
-            "needed. A replacement is an operation's name, a map, or a list of maps. Each map must "
-            "have the field 'operation' or 'operations', and may have 'readOnly', 'txPerTurn', "
-            "'prepare' and 'when'. The field 'prepare' defines a round that runs first, to prepare "
-            "data. The field 'when' restricts the map to rounds that have the given arguments; the "
-            "first matching map applies."),
+            "needed. A replacement is an operation's name, a map, or a list of maps. A replacement "
+            "map must have the field 'operation' or 'operations', and may have 'readOnly', "
+            "'txPerTurn', 'prepare' and 'when'. The field 'prepare' defines a round that runs "
+            "first, to prepare data. The field 'when' restricts a replacement to rounds with the "
+            "given arguments; in a list, the first match applies."),
         Structure("workload.operations", Shape::NAMED, "a map of operations by name",
             "Named chaincode calls (operations) that workload rounds can invoke, in addition to "
             "the chaincode's predefined operations."),

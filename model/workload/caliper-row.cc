@@ -18,17 +18,16 @@ CaliperRow::Describe()
     // clang-format off
     static const auto table = DescribeTable("caliper", ResultTable::Join::APPEND,
         "One row per round of the workload, with the columns of a Caliper report. A round is "
-        "omitted if its key 'report' is false. A transaction that is retried counts once. A cell "
-        "is empty if its value cannot be computed.", {
+        "omitted if its key 'report' is false. A transaction that is retried counts once.", {
         AsInteger(Column("run", &Row::run, "", "Number of the run.")),
         Column("Name", &Row::name, "", "Label of the round."),
         Column("Succ", &Row::succeeded, "", "Number of successful transactions."),
         Column("Fail", &Row::failed, "", "Number of failed transactions."),
         Column("Asked Rate (TPS)", &Row::askedRate, "1/s",
-            "Target send rate of the round's rate controller, or its mean if the target varies. "
-            "Caliper's own report does not have this column. Empty for the controller replay-rate, "
-            "for plug-ins, and for controllers that react to responses (fixed-load, maximum-rate, "
-            "closed-loop)."),
+            "Target send rate of all workers together, or its mean if the round's rate controller "
+            "varies it. Caliper's own report does not have this column. Empty for the controller "
+            "replay-rate, for plug-ins, and for controllers that react to responses (fixed-load, "
+            "maximum-rate, closed-loop)."),
         Column("Send Rate (TPS)", &Row::sendRate, "1/s",
             "Number of transactions (Succ + Fail), divided by the time from the creation of the "
             "first transaction to the creation of the last."),

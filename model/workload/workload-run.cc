@@ -48,8 +48,8 @@ WorkloadRun::GetTypeId()
                           "CPU time of one iteration of a load-generating worker's event loop [s]. "
                           "In each iteration, the worker passes one transaction (or one batch, see "
                           "txPerTurn) to its Fabric clients. This time excludes the client's own "
-                          "work on the transaction. The default is an estimate for an iteration of "
-                          "the Node.js event loop that does almost no work.",
+                          "work on the transaction. The default is an estimate for an almost empty "
+                          "iteration in Node.js.",
                           TimeValue(MicroSeconds(10)),
                           MakeTimeAccessor(&WorkloadRun::m_loopTime),
                           MakeTimeChecker(NanoSeconds(1)))

@@ -124,8 +124,8 @@ CouchDb::GetTypeId()
             .SetGroupName("IotLedger")
             .AddAttribute("CacheSize",
                           "Size of a peer's cache for values from CouchDB, in MB. The size is "
-                          "rounded up to a multiple of 32. 0: no cache. Source: core.yaml, "
-                          "ledger.state.couchDBConfig.cacheSize.",
+                          "rounded up to a multiple of 32 MB. A size of 0 disables the cache. "
+                          "Source: core.yaml, ledger.state.couchDBConfig.cacheSize.",
                           UintegerValue(64),
                           MakeUintegerAccessor(&CouchDb::m_cacheSize),
                           MakeUintegerChecker<uint32_t>())

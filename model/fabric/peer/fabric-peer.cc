@@ -90,7 +90,7 @@ FabricPeer::GetTypeId()
                           MakeTimeAccessor(&FabricPeer::executeTimeout),
                           MakeTimeChecker(NanoSeconds(1)))
             .AddAttribute("EndorsementTimeout",
-                          "Timeout for the gateway's endorsement request to another peer. Source: "
+                          "How long a gateway peer waits for another peer's endorsement. Source: "
                           "core.yaml, peer.gateway.endorsementTimeout.",
                           TimeValue(Seconds(30)),
                           MakeTimeAccessor(&FabricPeer::endorsementTimeout),
@@ -125,9 +125,9 @@ FabricPeer::GetTypeId()
                 MakeBooleanChecker())
             .AddAttribute("BlockGossip",
                           "Whether a peer forwards blocks to the other peers of its organization. "
-                          "The default in Fabric 3 is false. With BFT, this key has an effect only "
-                          "if fabric.deliveryclient.policy is simple. Source: core.yaml, "
-                          "peer.deliveryclient.blockGossipEnabled.",
+                          "If fabric.version is 3.1, the default is false. With BFT, this key has "
+                          "an effect only if fabric.deliveryclient.policy is simple. Source: "
+                          "core.yaml, peer.deliveryclient.blockGossipEnabled.",
                           BooleanValue(true),
                           MakeBooleanAccessor(&FabricPeer::isBlockGossipEnabled),
                           MakeBooleanChecker())
@@ -139,8 +139,8 @@ FabricPeer::GetTypeId()
                           MakeBooleanChecker())
             .AddAttribute(
                 "PublishStateInfoInterval",
-                "Interval at which a peer publishes its ledger height, if it has changed, and "
-                "requests the heights of other peers. Source: core.yaml, "
+                "Interval at which a peer requests other peers' ledger heights, and publishes its "
+                "own height if that has changed. Source: core.yaml, "
                 "peer.gossip.publishStateInfoInterval, requestStateInfoInterval.",
                 TimeValue(Seconds(4)),
                 MakeTimeAccessor(&FabricPeer::stateInfoInterval),
@@ -244,9 +244,9 @@ FabricPeer::GetTypeId()
                           MakeBooleanAccessor(&FabricPeer::skipsPullingInvalid),
                           MakeBooleanChecker())
             .AddAttribute("ImplicitRequiredPeerCount",
-                          "Number of other peers that must acknowledge an endorser's writes to "
-                          "its organization's implicit collection. Source: core.yaml, "
-                          "peer.gossip.pvtData.implicitCollectionDisseminationPolicy.",
+                          "Number of other peers that must acknowledge the private data that an "
+                          "endorser writes to its own organization's implicit collection. Source: "
+                          "core.yaml, peer.gossip.pvtData.implicitCollectionDisseminationPolicy.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&FabricPeer::implicitRequiredPeerCount),
                           MakeUintegerChecker<uint32_t>(0, INT32_MAX))
