@@ -73,11 +73,11 @@ DescribeScenario(const std::vector<SectionDescription>& others)
         Structure("answer", Shape::NAMES, "a list of quantities such as [p95 latency, loss]",
             "The metrics that answer the scenario's question, with the main metric first. Metrics "
             "have the same names as in the conditions of 'require' and iot-ledger find, such as "
-            "p95 latency. The default usually includes latency and throughput. It has loss (the "
-            "failure rate) instead of throughput if the scenario has faults, or if at least 1 % of "
-            "a workload round's transactions fail. Loss is also reported by default if messages "
-            "are lost in a scenario with batteries, or if a device goes to sleep with undelivered "
-            "messages.").Optional().NotSwept(),
+            "p95 latency. The default usually includes latency and throughput. In the default, "
+            "loss (the failure rate) replaces throughput if the scenario has faults, or if at "
+            "least 1 % of a workload round's transactions fail. Loss is also reported by default "
+            "if messages are lost in a scenario with batteries, or if a device goes to sleep with "
+            "undelivered messages.").Optional().NotSwept(),
         Own("require", Form::TEXT, "",
             "A condition that every run has to meet, such as p95 latency < 1s and loss < 0.1%. If "
             "a run does not meet the condition, the exit code is 1. The value none removes a "
@@ -85,8 +85,8 @@ DescribeScenario(const std::vector<SectionDescription>& others)
         Own("seed", Form::COUNT, "1", "Seed of all random number streams.").UpTo(LARGEST_SEED),
         Own("timeLimit", Form::TIME, "86400s",
             "Simulated time at which a run ends, even if operations are still pending. Default: "
-            "one day. If the scenario's durations, its timeouts and the latest faults[].until add "
-            "up to more than half a day, the default is that sum plus one day.")
+            "one day. If the scenario's durations (such as traffic.duration), timeouts and latest "
+            "faults[].until add up to more than half a day, the default is that sum plus one day.")
             .AtLeast(NanoSeconds(1)),
         Own("include", Form::TEXT, "",
             "Another scenario file to use as a base. Keys in this file override those of the "
@@ -143,7 +143,7 @@ DescribeScenario(const std::vector<SectionDescription>& others)
         section.events.push_back({fault + "-missed",
                                   "The fault " + fault +
                                       " did not take effect, usually because the run ended before "
-                                      "the start time, or because there was nothing to affect. The "
+                                      "the fault was due, or there was nothing to affect. The "
                                       "column detail gives the reason."});
     }
     section.isAskedFor = [](const ScenarioValue&) { return true; };

@@ -174,10 +174,10 @@ DescribeNetwork()
             "true: all nodes that this entry selects run on one machine. false: each node has its "
             "own machine."),
         Own("hosts.*.scheduling", Form::CHOICE, "",
-            "CPU scheduling policy. fifo: tasks run in order of arrival. fair: processes get equal "
-            "shares of the cores. In a scenario with a ledger, the default is fair for the roles "
-            "client, peer and orderer, and for entries that set hosts.*.nodes. All other hosts "
-            "default to fifo.")
+            "CPU scheduling policy. fifo: tasks run in order of arrival. fair: processes of equal "
+            "priority get equal shares of the cores. In a scenario with a ledger, the default is "
+            "fair for the roles client, peer and orderer, and for entries that set hosts.*.nodes. "
+            "All other hosts default to fifo.")
             .WithChoices({"fifo", "fair"}),
         Structure("hosts.*.disk", Shape::MAP, "a map",
             "The host's disk, which peers, orderers, the message queue and the object store use. "
@@ -245,8 +245,8 @@ DescribeNetwork()
             "each other, and no node is notified."},
         {"degrade", Target::EVERY_NODE, "a node or a site of the scenario",
             {"until", "from", "delay", "loss", "maxRate"},
-            "The node's link, or the links between the site and other sites, become slower or "
-            "lossier. Packets keep their order."},
+            "The node's link becomes slower or lossier. If a site is selected, its links to other "
+            "sites do. Packets keep their order."},
         {"freeze", Target::EVERY_NODE, "a node of the scenario", {"until"},
             "The node's programs are suspended, as with SIGSTOP, and resume at the time in the "
             "field until. The programs' connections stay open, and the kernel still accepts new "
@@ -256,8 +256,7 @@ DescribeNetwork()
         {"link-down", "The node's link went down."},
         {"link-down-ended", "The node's link is up again."},
         {"partition",
-            "A network partition began. It separates the node, and all nodes on the same side, "
-            "from the nodes on the other side."},
+            "A network partition began that cuts the node off from the nodes on the other side."},
         {"partition-ended", "The network partition that had cut the node off ended."},
         {"degrade", "The node's link, or its site's links, became slower or lossier."},
         {"degrade-ended", "A degradation of the node's link, or of its site's links, ended."},

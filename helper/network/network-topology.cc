@@ -46,8 +46,8 @@ NetworkTopology::GetTypeId()
                           MakeTimeAccessor(&NetworkTopology::m_linkDelay),
                           MakeTimeChecker(Time()))
             .AddAttribute("LinkLoss",
-                          "Packet loss rate of the link between a node and its switch, in each "
-                          "direction.",
+                          "Fraction of packets lost in each direction between a node and its "
+                          "switch.",
                           DoubleValue(0),
                           MakeDoubleAccessor(&NetworkTopology::m_linkLoss),
                           MakeDoubleChecker<double>(0, 1))
@@ -71,7 +71,8 @@ NetworkTopology::GetTypeId()
                           MakeTimeAccessor(&NetworkTopology::m_trunkDelay),
                           MakeTimeChecker(Time()))
             .AddAttribute("TrunkLoss",
-                          "Packet loss rate of a trunk (a backbone link), in each direction.",
+                          "Fraction of packets lost in each direction on a trunk (a backbone "
+                          "link).",
                           DoubleValue(0),
                           MakeDoubleAccessor(&NetworkTopology::m_trunkLoss),
                           MakeDoubleChecker<double>(0, 1))

@@ -32,9 +32,7 @@ ResourceRecorder::GetTypeId()
                             .AddConstructor<ResourceRecorder>()
                             .AddAttribute("Interval",
                                           "Interval at which the resource usage of servers, such "
-                                          "as brokers and peers, is sampled for resources.csv. "
-                                          "After 3600 samples, consecutive samples in which all "
-                                          "servers were idle share one row.",
+                                          "as brokers and peers, is sampled for resources.csv.",
                                           TimeValue(Seconds(1)),
                                           MakeTimeAccessor(&ResourceRecorder::m_interval),
                                           MakeTimeChecker(MilliSeconds(1)));

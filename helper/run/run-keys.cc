@@ -30,8 +30,8 @@ DescribeResults()
     section.keys = {
         Attribute("results.interval", "ResourceRecorder", "Interval"),
         Own("results.format", Form::CHOICE, "csv",
-            "File format of the result tables that combine all runs of a sweep, except summary.csv "
-            "and caliper.csv. The format parquet is for large tables, and needs DuckDB, pyarrow or "
+            "File format of the result tables that combine all runs, except summary.csv and "
+            "caliper.csv. The format parquet is for large tables, and needs DuckDB, pyarrow or "
             "fastparquet.").WithChoices({"csv", "parquet"}).NotSwept(),
     };
     section.faults = {
@@ -67,8 +67,8 @@ DescribeResults()
             "written only if the loss has its own row (the event connection-lost).", {
             {"peer", "The other end of the connection, as in the event connection-lost."}}},
         {"given-up",
-            "The simulation stopped waiting for something, usually because a timeout expired or a "
-            "limit was reached. The column detail says what was awaited."},
+            "The simulation stopped waiting for what the column detail names, usually because a "
+            "timeout expired or a limit was reached."},
         {"log",
             "A device program, or a script that runs the simulation, logged a message. The column "
             "detail contains the text."},
@@ -90,9 +90,9 @@ ResourceRow::Describe()
     static const auto table = DescribeTable("resources", ResultTable::Join::BY_TIME,
         "One row per server (such as a broker, peer or orderer) and sampling interval "
         "(results.interval), with the resource usage since the server's previous row. Nodes such "
-        "as devices and publishers have a single row, at the end of the run. After 3,600 samples, "
-        "consecutive samples in which all servers were idle are merged into one row. When you "
-        "average rows, weight them by the column measured_s.", {
+        "as devices and publishers have a single row, at the end of the run. After the first 3,600 "
+        "samples, consecutive samples in which all servers were idle share one row per server. "
+        "When you average rows, weight them by the column measured_s.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("time_s", &Row::time, "s", "End of the sampling interval."),
         Column("host", &Row::host, "", "Host that the node runs on."),
@@ -111,8 +111,8 @@ ResourceRow::Describe()
         Column("disk_write_bytes", &Row::written, "B", "Bytes that the node itself wrote to disk."),
         Column("disk_read_bytes", &Row::read, "B", "Bytes that the node itself read from disk."),
         Column("memory_bytes", &Row::memory, "B",
-            "Memory in use at time_s, such as public keys, ledger, world state, queued messages "
-            "and connection buffers."),
+            "Memory that the node uses at time_s, for example for public keys, ledger, world "
+            "state, queued messages and connection buffers."),
         Column("process_cpu_s", &Row::process, "s",
             "CPU time that this node's processes used, excluding other nodes on the same host. "
             "Empty for nodes without simulated processes, such as MQTT brokers."),
@@ -133,9 +133,9 @@ ResourceRow::Describe()
             "Sum of idle_j, busy_j, radio_j, sleep_j and wake_j. Empty unless idle_j and busy_j "
             "are known."),
         Column("measured_s", &Row::measured, "s",
-            "Duration that the row covers, minus any time in which the run was idle and only "
-            "waiting for a timeout to expire. Averages in the summary and the report exclude rows "
-            "whose measured_s is 0."),
+            "Duration that the row covers, minus any time in which the whole run only waited for "
+            "an inactivity timeout, such as traffic.patience. Averages in the summary and the "
+            "report exclude rows whose measured_s is 0."),
         Column("sleep_j", &Row::sleep, "J",
             "Energy that the host consumed in deep sleep. Empty if the node never slept."),
         Column("wake_j", &Row::wake, "J",
@@ -154,11 +154,11 @@ BatteryRow::Describe()
     static const auto table = DescribeTable("battery", ResultTable::Join::APPEND,
         "One row per battery (hosts.*.battery), with the battery life and the mean power from "
         "which it is extrapolated. The power is averaged over a measurement period (the columns "
-        "begin_s and measured_s). That period excludes the startup, unless the scenario has only "
-        "key verification.", {
+        "begin_s and measured_s). That period starts after the run's startup phase; in a scenario "
+        "with only key verification, it starts with the run.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("host", &Row::host, "",
-            "The entry of the scenario key hosts that defines the battery."),
+            "Name of the scenario's hosts entry that defines the battery."),
         Column("node", &Row::node, "",
             "The node that the battery supplies, or the name of the machine if several nodes share "
             "one machine."),
@@ -179,8 +179,8 @@ BatteryRow::Describe()
         Column("busy_w", &Row::busy, "W",
             "Part of the mean power (power_w) due to busy CPU cores."),
         Column("radio_w", &Row::radio, "W",
-            "Part of the mean power (power_w) due to the radio. Empty if no profile gives the "
-            "radio's energy."),
+            "Part of the mean power (power_w) due to the radio. Empty if the radio's energy "
+            "consumption is unknown."),
         Column("sleep_w", &Row::sleep, "W",
             "Part of the mean power (power_w) that the host draws in deep sleep. Empty if the host "
             "never slept."),
@@ -190,12 +190,12 @@ BatteryRow::Describe()
         Column("self_discharge_w", &Row::selfDischarge, "W",
             "Part of the mean power (power_w) due to the battery's self-discharge."),
         Column("startup_j", &Row::startup, "J",
-            "Energy used before the measurement began, for example for the first connection and "
-            "during the warm-up. The battery life (life_d) ignores this energy."),
+            "Energy used before begin_s, for example for the first connection and the warm-up. The "
+            "battery life (life_d) ignores this energy."),
         Column("begin_s", &Row::begin, "s",
-            "Start of the measurement period, over which the power is averaged."),
+            "Start of the period over which the power is averaged."),
         Column("measured_s", &Row::measured, "s",
-            "Duration of the measurement period, over which the power is averaged."),
+            "Duration of the period over which the power is averaged."),
         Column("pattern", &Row::pattern, "",
             "Traffic pattern of the node: periodic (the measurement covers a whole number of "
             "cycles), irregular (periodic, but with jitter or with a measurement that ended "
@@ -203,14 +203,14 @@ BatteryRow::Describe()
             "program). Empty if the pattern is unknown, as for a subscriber or for recorded "
             "arrivals."),
         Column("cycles", &Row::cycles, "",
-            "Number of cycles of the node's traffic during the measurement (measured_s). A cycle "
-            "is the interval between the node's messages, multiplied by its batch size. With "
-            "arrivals in bursts, a cycle is one burst and one pause. Empty if the length of a "
-            "cycle is unknown, as for a subscriber or a device program."),
+            "The duration measured_s divided by the length of one cycle of the node's traffic. A "
+            "cycle is the node's mean interval between messages, times the number of messages that "
+            "it sends as one batch. With arrivals in bursts, a cycle is one burst and one pause. "
+            "Empty if the length of a cycle is unknown, as for a subscriber or a device program."),
         Column("keep_alives", &Row::keepAlives, "",
-            "Number of MQTT keep-alive intervals in measured_s. Empty if the node sends no "
-            "keep-alive pings, if it uses deep sleep, or if it sends the same number of pings in "
-            "every cycle of its traffic."),
+            "The duration measured_s divided by the MQTT keep-alive interval. Empty if the node "
+            "sends no keep-alive pings, uses deep sleep, or publishes periodically with QoS 1 or "
+            "2."),
     });
     // clang-format on
     return table;
@@ -223,8 +223,9 @@ LoadRow::Describe()
     // clang-format off
     static const auto table = DescribeTable("load", ResultTable::Join::BUSIEST,
         "One row per combination of sampling interval, kind of resource and node role (such as "
-        "peer or broker). Each row summarizes all nodes with that role. The sampling interval "
-        "starts at results.interval, and grows during a long run. Idle resources have no row.", {
+        "peer or broker). A row names the role's busiest node and its node with the longest wait. "
+        "The sampling interval is results.interval, but longer late in a long run and for roles "
+        "with many nodes. Idle resources have no row.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("begin_s", &Row::begin, "s", "Start of the sampling interval."),
         Column("time_s", &Row::time, "s", "End of the sampling interval."),
@@ -244,8 +245,9 @@ LoadRow::Describe()
             "The node of this role with the highest utilization during the sampling interval. For "
             "the CPU or disk of a shared machine, the cell contains the machine's name. Empty if "
             "no node was busy."),
-        Column("busy", &Row::busy, "", "Utilization of the resource at the busiest node, from 0 to "
-                                       "1."),
+        Column("busy", &Row::busy, "",
+            "Utilization of the resource at the busiest node, from 0 to 1; always 0 for a broker's "
+            "queues."),
         Column("queue", &Row::queue, "",
             "The node with the longest queueing delay at time_s. Empty if nothing waited."),
         Column("wait_s", &Row::wait, "s",

@@ -83,7 +83,8 @@ DescribeServe()
             .UpTo(100'000),
         Own("serve.maxMemory", Form::SIZE, "2GB",
             "Maximum growth of the simulator's memory while the ports are open. Above this limit, "
-            "the simulator aborts the busiest connections of real programs and refuses new ones."),
+            "the simulator refuses new connections of real programs and aborts those with the most "
+            "traffic."),
         Own("serve.maxRecording", Form::SIZE, "1GB",
             "Maximum size of the file in which the input of real programs is recorded for replay. "
             "At this size, recording stops, but the ports stay open. A later replay ends where the "

@@ -80,8 +80,8 @@ DescribeWifi()
             "Default: that of ns-3."),
         Own("wifi.*.background.stations", Form::COUNT, "0",
             "Number of additional stations that only generate background traffic, by sending "
-            "datagrams to the access point. This traffic starts once every station on the channel "
-            "has had its turn to associate.").FromZero().UpTo(1000),
+            "datagrams to the access point. This traffic starts once all stations on the channel "
+            "have had time to associate.").FromZero().UpTo(1000),
         Own("wifi.*.background.rate", Form::RATE, "",
             "Mean data rate that each background station offers, with Poisson arrivals. Default: "
             "the stations are saturated, which means that they always have a packet to send.")
@@ -103,8 +103,8 @@ DescribeWifi()
             "wifi-power-save.").AtLeast(MilliSeconds(1)).OnlyWith({{"powerSave", "true"}}),
         Own("wifi.*.beaconTime", Form::TIME, "5ms",
             "How long a station in power save stays awake to receive a beacon. During this time, "
-            "its radio draws the power wifi.*.power.listen. Default: a time that gives about the "
-            "same energy consumption as the link profile wifi-power-save.")
+            "its radio draws the power wifi.*.power.listen. By default, a beacon costs about as "
+            "much energy as in the link profile wifi-power-save.")
             .OnlyWith({{"powerSave", "true"}}),
         Own("wifi.*.joinTime", Form::TIME, "1556ms",
             "Time that a station needs to join the network after its board wakes from deep sleep. "
@@ -156,9 +156,9 @@ WifiRow::Describe()
         Column("airtime_s", &Row::airtime, "s",
             "Time spent transmitting, including retries, acknowledgments and management frames."),
         Column("packets", &Row::packets, "",
-            "Number of IP packets from this sender that were received."),
+            "Number of this sender's IP packets that arrived over the air."),
         Column("packet_bytes", &Row::bytes, "B",
-            "Total size of the IP packets from this sender that were received."),
+            "Total size of this sender's IP packets that arrived over the air."),
         Column("retries", &Row::retries, "",
             "Number of retransmissions: how often this sender repeated an attempt to send a "
             "packet, because no ACK or CTS arrived."),

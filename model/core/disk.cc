@@ -37,8 +37,8 @@ Disk::GetTypeId()
                           MakeTimeChecker(Time(0)))
             .AddAttribute("SyncCost",
                           "CPU time that kernel threads spend on each synchronous write, at the "
-                          "reference CPU speed (hosts.*.speed = 1). These threads run in parallel "
-                          "with the write.",
+                          "reference CPU speed (hosts.*.speed = 1). The write does not wait for "
+                          "these threads.",
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&Disk::m_syncCost),
                           MakeTimeChecker(Time(0)))

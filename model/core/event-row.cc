@@ -32,10 +32,10 @@ EventRow::Describe()
             "Human-readable description; its wording may change. Control characters are replaced "
             "by spaces, in this column and in the columns after it."),
         Column("peer", &Row::peer, "",
-            "The other end of a connection. If a spreadsheet could mistake the identifier for a "
-            "formula, it is prefixed with the word client."),
+            "The other end of a connection. A name that a spreadsheet could mistake for a formula "
+            "is prefixed with the word client."),
         Column("channel", &Row::channel, "",
-            "Channel of the ledger. If a spreadsheet could mistake the name for a formula, it is "
+            "Channel of the ledger. A name that a spreadsheet could mistake for a formula is "
             "prefixed with the word channel."),
         Column("round", &Row::round, "", "Label of the round, as in transactions.csv."),
         Column("count", &Row::count, "",
@@ -44,7 +44,7 @@ EventRow::Describe()
             "A duration whose meaning depends on the event, such as a recovery time."),
         Column("code", &Row::code, "", "Validation code or gRPC status of a transaction."),
         Column("cause", &Row::cause, "",
-            "Reason or error message. If a spreadsheet could mistake the text for a formula, it is "
+            "Reason or error message. A text that a spreadsheet could mistake for a formula is "
             "prefixed with the word reason."),
     });
     // clang-format on

@@ -41,8 +41,8 @@ Host::GetTypeId()
             .AddConstructor<Host>()
             .AddAttribute("Cores",
                           "Number of CPU cores of the host. In the C++ API, the number cannot be "
-                          "changed once a task has been submitted to the host. The maximum is "
-                          "Linux's limit (arch/x86/Kconfig, NR_CPUS).",
+                          "changed once a task has been submitted to the host. The maximum of 8192 "
+                          "cores is Linux's limit (arch/x86/Kconfig, NR_CPUS).",
                           UintegerValue(1),
                           MakeUintegerAccessor(&Host::SetCores, &Host::GetCores),
                           MakeUintegerChecker<uint32_t>(1, 8192))

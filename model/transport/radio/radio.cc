@@ -43,8 +43,8 @@ Radio::GetTypeId()
                 MakeDoubleAccessor(&Radio::m_duty),
                 MakeDoubleChecker<double>(0.001, 1))
             .AddAttribute("WakeTime",
-                          "Wake-up time of the node's radio: how long packets are delayed if the "
-                          "radio is asleep.",
+                          "Wake-up time of the node's radio: the delay of a packet, in either "
+                          "direction, that finds the radio asleep.",
                           TimeValue(Time()),
                           MakeTimeAccessor(&Radio::m_wakeTime),
                           MakeTimeChecker(Time(), Hours(1)))
@@ -71,8 +71,8 @@ Radio::GetTypeId()
             .AddAttribute("ReleaseAssistance",
                           "Release assistance indication (RAI) of NB-IoT and LTE-M. If true, the "
                           "modem goes to sleep early when the node's MQTT client expects no more "
-                          "data. The modem then sleeps after an idle time of the link profile's "
-                          "activeTime (default: 1 s) instead of sleepAfter.",
+                          "data. The idle time before sleep is then the link profile's "
+                          "energy.activeTime (default: 1 s) instead of sleepAfter.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&Radio::m_hasReleaseAssistance),
                           MakeBooleanChecker())
@@ -83,9 +83,9 @@ Radio::GetTypeId()
                           MakeTimeAccessor(&Radio::m_releaseTime),
                           MakeTimeChecker(Time(), Hours(24)))
             .AddAttribute("Psm",
-                          "Power saving mode (PSM) of NB-IoT and LTE-M. If true, a modem that has "
-                          "slept for the time in the key activeTimer becomes unreachable: the "
-                          "network drops packets to the node until the node sends again.",
+                          "Power saving mode (PSM) of NB-IoT and LTE-M. If true, a modem becomes "
+                          "unreachable once it has slept for activeTimer: the network drops "
+                          "packets to the node until the node sends again.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&Radio::m_hasPsm),
                           MakeBooleanChecker())

@@ -106,9 +106,8 @@ TcpTransport::GetTypeId()
                           MakeUintegerChecker<uint32_t>(1, 1000))
             .AddAttribute("SynRetries",
                           "Number of SYN retransmissions with exponential backoff (after 1, 2, 4 … "
-                          "s). Before the backoff begins, the SYN is retransmitted four times at "
-                          "fixed intervals of 1 s (Linux 6.5: tcp_syn_retries, "
-                          "tcp_syn_linear_timeouts).",
+                          "s). Four additional retransmissions, 1 s apart, precede these (Linux "
+                          "6.5: tcp_syn_retries, tcp_syn_linear_timeouts).",
                           UintegerValue(6),
                           MakeUintegerAccessor(&TcpTransport::m_synRetries),
                           MakeUintegerChecker<uint32_t>(0, 20))
