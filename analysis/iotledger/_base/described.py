@@ -69,7 +69,7 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
             "node": "a node or a site of the scenario",
             "fields": "until from delay loss maxRate",
             "help": (
-                "The node's link, or the links between the site and other sites, become slower or lossier. "
+                "The node's link becomes slower or lossier. If a site is selected, its links to other sites do. "
                 "Packets keep their order."),
         },
     },
@@ -143,7 +143,7 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
         "section fabric": {
             "node": "a client",
             "fields": "forgery until",
-            "help": "A client tampers with transactions after they have been endorsed.",
+            "help": "A client tampers with its own transactions between endorsement and submission.",
         },
     },
     "remove-consenter": {
@@ -151,8 +151,8 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
             "node": "an orderer or leader",
             "fields": "until",
             "help": (
-                "An administrator removes an orderer from the consenters of all channels (Raft only). The orderer"
-                " is added again at the time given in the field until."),
+                "An administrator removes an orderer from the consenters of all channels (Raft only). If the "
+                "field until is set, the orderer is added again then."),
         },
     },
     "replay": {
@@ -224,8 +224,8 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
 TABLES: dict[str, dict[str, Any]] = {
     "anchors": {
         "row": (
-            "One row per reading (a publisher's message) that a subscriber should record in a ledger transaction "
-            "(see traffic.subscribers[].anchorEvery). A reading has a row even if it never reached the "
+            "One row for each reading (a publisher's message) and each subscriber that should record it on the "
+            "ledger (see traffic.subscribers[].anchorEvery). A reading has a row even if it never reached the "
             "subscriber. A timestamp is empty if the reading did not reach that stage."),
         "join": "append",
         "columns": {
@@ -248,18 +248,18 @@ TABLES: dict[str, dict[str, Any]] = {
             "outcome": (
                 "text", "",
                 "What happened to the reading: ok (committed as valid), lost (in MQTT), unsubmitted (it arrived "
-                "after the timeout traffic.patience had expired, so the subscriber submitted no transaction), "
-                "failed (the subscriber got an error, and no peer committed the transaction), invalid (committed "
-                "as invalid), unconfirmed (committed as valid, but the subscriber got an error) or in-flight "
-                "(still pending in MQTT or at the ledger at the end of the run)."),
+                "after the timeout traffic.patience, too late for a transaction), failed (the subscriber got an "
+                "error, and no peer committed the transaction), invalid (committed as invalid), unconfirmed "
+                "(committed as valid, but the subscriber got an error) or in-flight (still pending in MQTT or at "
+                "the ledger at the end of the run)."),
             "cause": (
                 "text", "",
                 "For a reading that did not arrive, the cause as in balance.csv. For the outcomes failed and "
                 "unconfirmed, the gRPC status. For the outcome invalid, the validation code."),
             "transaction": (
                 "integer", "",
-                "Index of the reading's transaction. The transaction's row in transactions.csv has this value in "
-                "the column id, and the word traffic in the column round. Empty if the reading was not submitted."),
+                "Index of the reading's transaction. In transactions.csv, that transaction has the same run, the "
+                "round named traffic, and this index as its id. Empty if the reading was not submitted."),
         },
     },
     "balance": {
@@ -272,8 +272,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "group": ("text", "", "Group of the publishers, such as publisher or sensor."),
             "subscriber": (
                 "text", "",
-                "Client identifier of the subscriber. A shared subscription can appear under its filter instead. "
-                "Empty if there is no subscriber."),
+                "Client identifier of the subscriber. If a shared subscription's message was assigned to no "
+                "client, this column has the subscription's filter. Empty if there is no subscriber."),
             "outcome": (
                 "text", "",
                 "What happened to the messages: ok (delivered), lost, in-flight (still queued or in transit at "
@@ -293,11 +293,12 @@ TABLES: dict[str, dict[str, Any]] = {
         "row": (
             "One row per battery (hosts.*.battery), with the battery life and the mean power from which it is "
             "extrapolated. The power is averaged over a measurement period (the columns begin_s and measured_s). "
-            "That period excludes the startup, unless the scenario has only key verification."),
+            "That period starts after the run's startup phase; in a scenario with only key verification, it "
+            "starts with the run."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
-            "host": ("text", "", "The entry of the scenario key hosts that defines the battery."),
+            "host": ("text", "", "Name of the scenario's hosts entry that defines the battery."),
             "node": (
                 "text", "",
                 "The node that the battery supplies, or the name of the machine if several nodes share one "
@@ -320,7 +321,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "busy_w": ("real", "W", "Part of the mean power (power_w) due to busy CPU cores."),
             "radio_w": (
                 "real", "W",
-                "Part of the mean power (power_w) due to the radio. Empty if no profile gives the radio's energy."),
+                "Part of the mean power (power_w) due to the radio. Empty if the radio's energy consumption is "
+                "unknown."),
             "sleep_w": (
                 "real", "W",
                 "Part of the mean power (power_w) that the host draws in deep sleep. Empty if the host never "
@@ -331,10 +333,10 @@ TABLES: dict[str, dict[str, Any]] = {
             "self_discharge_w": ("real", "W", "Part of the mean power (power_w) due to the battery's self-discharge."),
             "startup_j": (
                 "real", "J",
-                "Energy used before the measurement began, for example for the first connection and during the "
-                "warm-up. The battery life (life_d) ignores this energy."),
-            "begin_s": ("real", "s", "Start of the measurement period, over which the power is averaged."),
-            "measured_s": ("real", "s", "Duration of the measurement period, over which the power is averaged."),
+                "Energy used before begin_s, for example for the first connection and the warm-up. The battery "
+                "life (life_d) ignores this energy."),
+            "begin_s": ("real", "s", "Start of the period over which the power is averaged."),
+            "measured_s": ("real", "s", "Duration of the period over which the power is averaged."),
             "pattern": (
                 "text", "",
                 "Traffic pattern of the node: periodic (the measurement covers a whole number of cycles), "
@@ -343,14 +345,14 @@ TABLES: dict[str, dict[str, Any]] = {
                 "unknown, as for a subscriber or for recorded arrivals."),
             "cycles": (
                 "real", "",
-                "Number of cycles of the node's traffic during the measurement (measured_s). A cycle is the "
-                "interval between the node's messages, multiplied by its batch size. With arrivals in bursts, a "
-                "cycle is one burst and one pause. Empty if the length of a cycle is unknown, as for a subscriber"
-                " or a device program."),
+                "The duration measured_s divided by the length of one cycle of the node's traffic. A cycle is the"
+                " node's mean interval between messages, times the number of messages that it sends as one batch."
+                " With arrivals in bursts, a cycle is one burst and one pause. Empty if the length of a cycle is "
+                "unknown, as for a subscriber or a device program."),
             "keep_alives": (
                 "real", "",
-                "Number of MQTT keep-alive intervals in measured_s. Empty if the node sends no keep-alive pings, "
-                "if it uses deep sleep, or if it sends the same number of pings in every cycle of its traffic."),
+                "The duration measured_s divided by the MQTT keep-alive interval. Empty if the node sends no "
+                "keep-alive pings, uses deep sleep, or publishes periodically with QoS 1 or 2."),
         },
     },
     "blocks": {
@@ -364,9 +366,9 @@ TABLES: dict[str, dict[str, Any]] = {
             "number": ("integer", "", "Block number. The genesis block (number 0) has no row."),
             "reason": (
                 "text", "",
-                "Why the block was cut: count (it reached MaxMessageCount), bytes (the next transaction would not"
-                " fit), timeout (the batch timeout expired), oversize (a transaction exceeded PreferredMaxBytes) "
-                "or config (a configuration update needed its own block)."),
+                "Why the block was cut: count (it reached MaxMessageCount), bytes (the next transaction would "
+                "exceed the block size limit), timeout (the batch timeout expired), oversize (a transaction "
+                "exceeded PreferredMaxBytes) or config (a configuration update needed its own block)."),
             "transactions": (
                 "integer", "",
                 "Number of transactions in the block, including invalid ones and those of real programs "
@@ -389,8 +391,7 @@ TABLES: dict[str, dict[str, Any]] = {
     "caliper": {
         "row": (
             "One row per round of the workload, with the columns of a Caliper report. A round is omitted if its "
-            "key 'report' is false. A transaction that is retried counts once. A cell is empty if its value "
-            "cannot be computed."),
+            "key 'report' is false. A transaction that is retried counts once."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -399,9 +400,9 @@ TABLES: dict[str, dict[str, Any]] = {
             "Fail": ("integer", "", "Number of failed transactions."),
             "Asked Rate (TPS)": (
                 "real", "1/s",
-                "Target send rate of the round's rate controller, or its mean if the target varies. Caliper's own"
-                " report does not have this column. Empty for the controller replay-rate, for plug-ins, and for "
-                "controllers that react to responses (fixed-load, maximum-rate, closed-loop)."),
+                "Target send rate of all workers together, or its mean if the round's rate controller varies it. "
+                "Caliper's own report does not have this column. Empty for the controller replay-rate, for "
+                "plug-ins, and for controllers that react to responses (fixed-load, maximum-rate, closed-loop)."),
             "Send Rate (TPS)": (
                 "real", "1/s",
                 "Number of transactions (Succ + Fail), divided by the time from the creation of the first "
@@ -423,18 +424,19 @@ TABLES: dict[str, dict[str, Any]] = {
     },
     "conflicts": {
         "row": (
-            "One row per read conflict that was reported to a client. A retried transaction can have several "
-            "rows. If a real program sent the transaction through iot-ledger serve, the conflict is recorded when"
-            " the first peer commits the block. In such a row, the column round contains the word guests, and id "
-            "is the transaction's index in the block. The column client then contains the common name in the "
-            "sender's certificate, and operation the chaincode function."),
+            "One row per transaction attempt whose client was notified of a read conflict. If a real program sent"
+            " the transaction through iot-ledger serve, the conflict is recorded when the first peer commits the "
+            "block. For a real program, the column round is 'guests', id is the transaction's index in the block,"
+            " and client is the common name in the sender's certificate."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
             "time_s": ("real", "s", "When the client was notified of the conflict."),
             "round": ("text", "", "Round of the transaction, as in transactions.csv."),
-            "id": ("integer", "", "Index of the transaction, as in transactions.csv."),
-            "attempt": ("integer", "", "Number of the attempt, from 1."),
+            "id": (
+                "integer", "",
+                "Index of the transaction within its round. Join with transactions.csv on run, round and id."),
+            "attempt": ("integer", "", "Attempt number, from 1; the first retry is 2."),
             "client": ("text", "", "The client that sent the transaction."),
             "operation": (
                 "text", "",
@@ -462,24 +464,23 @@ TABLES: dict[str, dict[str, Any]] = {
                 "changed that data."),
             "collection": (
                 "text", "",
-                "Private data collection of the key. Empty for the public state. Blocks contain only the hash of "
-                "a key in a collection, but the column key shows the key itself if any peer has seen it."),
+                "Private data collection of the key. Empty for the public state. For a collection, the column key"
+                " shows the key's hash only if no peer knows the key itself."),
         },
     },
     "decisions": {
         "row": (
-            "One row per block that a BFT leader proposed and saw reach consensus. The timestamps proposed_s and "
-            "decided_s correspond to entries in a real Fabric leader's log. The file is not written if it would "
-            "be empty."),
+            "One row per block that a BFT leader proposed and saw reach consensus. Without rows, no file is "
+            "written."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
             "channel": ("text", "", "Channel of the block."),
-            "block": ("integer", "", "Block number, as in blocks.csv."),
+            "block": ("integer", "", "Block number within the channel."),
             "leader": ("text", "", "The orderer that proposed the block."),
             "proposed_s": (
                 "real", "s",
-                "When the leader had verified its proposal and written it to the write-ahead log."),
+                "When the leader had verified its proposed block and written it to the write-ahead log."),
             "decided_s": ("real", "s", "When the leader had received BFT commit messages from a quorum of orderers."),
         },
     },
@@ -494,7 +495,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "group": ("text", "", "Group of the publisher."),
             "subscriber": (
                 "text", "",
-                "Client identifier of the subscriber. A shared subscription can appear under its filter instead."),
+                "Client identifier of the subscriber. If a shared subscription's message was assigned to no "
+                "client, this column has the subscription's filter."),
             "topic": ("text", "", "Topic of the message."),
             "sent_s": ("real", "s", "When the publisher called publish."),
             "latency_s": (
@@ -507,10 +509,10 @@ TABLES: dict[str, dict[str, Any]] = {
     },
     "devices": {
         "row": (
-            "One row for each call of node.record by a device program. After the fixed columns, there is one "
-            "column for each keyword argument that programs pass to node.record. Omitted keywords leave empty "
-            "cells, and booleans are 0 or 1. The Python API reads a column as text if it contains a non-numeric "
-            "value (such as open or NA), or a number in an unusual notation (such as 007, 1.50 or +1)."),
+            "One row for each call of node.record by a device program. Each keyword argument of node.record adds "
+            "a column after those listed here. Omitted keywords leave empty cells, and booleans are 0 or 1. The "
+            "Python API reads a column as text if it contains a non-numeric value (such as open or NA), or a "
+            "number in an unusual notation (such as 007, 1.50 or +1)."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -531,8 +533,10 @@ TABLES: dict[str, dict[str, Any]] = {
                 "text", "",
                 "Round of the transaction, as in transactions.csv. The columns round, id, attempt, client, "
                 "operation and code are empty if a real program sent the transaction through iot-ledger serve."),
-            "id": ("integer", "", "Index of the transaction, as in transactions.csv."),
-            "attempt": ("integer", "", "Number of the attempt, from 1."),
+            "id": (
+                "integer", "",
+                "Index of the transaction within its round. Join with transactions.csv on run, round and id."),
+            "attempt": ("integer", "", "Attempt number, from 1; the first retry is 2."),
             "client": ("text", "", "The client that sent the transaction."),
             "operation": (
                 "text", "",
@@ -559,7 +563,8 @@ TABLES: dict[str, dict[str, Any]] = {
                 "written-keys, key-policy, read-keys, range-bounds, event, response, chaincode-version, other."),
             "namespace": (
                 "text", "",
-                "The chaincode that owns the key. Empty if the difference concerns no key or range query."),
+                "The chaincode that owns the key on which the endorsers differ. Empty if the difference concerns "
+                "no key or range query."),
             "collection": ("text", "", "The key's private data collection. Empty for the public state."),
             "key": (
                 "text", "",
@@ -578,8 +583,11 @@ TABLES: dict[str, dict[str, Any]] = {
                 "difference, escaped as in conflicts.csv."),
             "other_peer": ("text", "", "The peer whose result differs."),
             "other_height": ("integer", "", "Ledger height of the disagreeing peer (other_peer)."),
-            "other_value": ("text", "", "Same as the column value, but for the disagreeing peer (other_peer)."),
-            "differences": ("integer", "", "Total number of differences between the two results."),
+            "other_value": ("text", "", "The differing part of the disagreeing peer's (other_peer) result."),
+            "differences": (
+                "integer", "",
+                "Number of items, such as read versions, written values or the response, that differ between the "
+                "two endorsers' results."),
         },
     },
     "events": {
@@ -605,20 +613,20 @@ TABLES: dict[str, dict[str, Any]] = {
                 "in this column and in the columns after it."),
             "peer": (
                 "text", "",
-                "The other end of a connection. If a spreadsheet could mistake the identifier for a formula, it "
-                "is prefixed with the word client."),
+                "The other end of a connection. A name that a spreadsheet could mistake for a formula is prefixed"
+                " with the word client."),
             "channel": (
                 "text", "",
-                "Channel of the ledger. If a spreadsheet could mistake the name for a formula, it is prefixed "
-                "with the word channel."),
+                "Channel of the ledger. A name that a spreadsheet could mistake for a formula is prefixed with "
+                "the word channel."),
             "round": ("text", "", "Label of the round, as in transactions.csv."),
             "count": ("integer", "", "A count whose meaning depends on the event, such as a number of lost messages."),
             "seconds": ("real", "s", "A duration whose meaning depends on the event, such as a recovery time."),
             "code": ("text", "", "Validation code or gRPC status of a transaction."),
             "cause": (
                 "text", "",
-                "Reason or error message. If a spreadsheet could mistake the text for a formula, it is prefixed "
-                "with the word reason."),
+                "Reason or error message. A text that a spreadsheet could mistake for a formula is prefixed with "
+                "the word reason."),
         },
     },
     "guests": {
@@ -681,8 +689,9 @@ TABLES: dict[str, dict[str, Any]] = {
     "load": {
         "row": (
             "One row per combination of sampling interval, kind of resource and node role (such as peer or "
-            "broker). Each row summarizes all nodes with that role. The sampling interval starts at "
-            "results.interval, and grows during a long run. Idle resources have no row."),
+            "broker). A row names the role's busiest node and its node with the longest wait. The sampling "
+            "interval is results.interval, but longer late in a long run and for roles with many nodes. Idle "
+            "resources have no row."),
         "join": "busiest",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -704,7 +713,9 @@ TABLES: dict[str, dict[str, Any]] = {
                 "text", "",
                 "The node of this role with the highest utilization during the sampling interval. For the CPU or "
                 "disk of a shared machine, the cell contains the machine's name. Empty if no node was busy."),
-            "busy": ("real", "", "Utilization of the resource at the busiest node, from 0 to 1."),
+            "busy": (
+                "real", "",
+                "Utilization of the resource at the busiest node, from 0 to 1; always 0 for a broker's queues."),
             "queue": ("text", "", "The node with the longest queueing delay at time_s. Empty if nothing waited."),
             "wait_s": (
                 "real", "s",
@@ -798,12 +809,12 @@ TABLES: dict[str, dict[str, Any]] = {
             "mismatches": (
                 "integer", "",
                 "Number of answers that reported a key different from the sender's copy. A mismatch that the "
-                "sender detected itself also counts."),
+                "sender finds without other devices adds 1."),
             "bytes": (
                 "integer", "B",
                 "Bytes of the operation's PUBLISH packets (or their TLS records) to and from the broker. If the "
-                "broker announces several public keys in one message, all bytes of that message are attributed to"
-                " the operation that registered the first key."),
+                "broker announces several public keys in one message, that message counts toward the operation "
+                "that registered the first key."),
         },
     },
     "publishes": {
@@ -821,7 +832,7 @@ TABLES: dict[str, dict[str, Any]] = {
             "start_s": ("real", "s", "When the program called publish."),
             "latency_s": (
                 "real", "s",
-                "Time from publishing until the broker's acknowledgement arrived or, with QoS 0, until the "
+                "Time from start_s until the broker's final acknowledgement arrived or, with QoS 0, until the "
                 "connection accepted the message. Empty unless the outcome is ok."),
             "outcome": (
                 "text", "",
@@ -855,16 +866,17 @@ TABLES: dict[str, dict[str, Any]] = {
     },
     "requests": {
         "row": (
-            "One row per service request, in order of completion, with a timestamp for each stage. A timestamp is"
-            " empty if the request did not reach that stage. If a request does not pass through an MQTT gateway, "
-            "the timestamps broker_s, gateway_s and forwarded_s all equal start_s. Each retry has its own row, "
-            "but for requests through an MQTT gateway only the last attempt is recorded."),
+            "One row per attempt of a service request, in order of completion. The timestamp of a stage is empty "
+            "if the attempt did not reach that stage. If a request does not pass through an MQTT gateway, the "
+            "timestamps broker_s, gateway_s and forwarded_s all equal start_s. For requests through an MQTT "
+            "gateway, only the last attempt has a row."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
             "id": (
                 "text", "",
-                "UUID of the request. Requests that an MQTT gateway combined into a batch have the same UUID."),
+                "UUID of the request; each retry gets a new one. Requests that an MQTT gateway batched together "
+                "share a UUID."),
             "application": (
                 "text", "",
                 "The requester: an application, a device, or an MQTT gateway that forwards a message "
@@ -877,7 +889,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "attempt": ("integer", "", "Number of the attempt, from 1."),
             "start_s": (
                 "real", "s",
-                "When this attempt started. With an MQTT gateway, when the whole request started."),
+                "When this attempt started. For a request through an MQTT gateway, when the requester sent its "
+                "call."),
             "broker_s": ("real", "s", "When the MQTT broker received the application's call."),
             "gateway_s": ("real", "s", "When the MQTT gateway received the application's call."),
             "forwarded_s": ("real", "s", "When the MQTT gateway started this attempt, after batching and queuing."),
@@ -894,7 +907,7 @@ TABLES: dict[str, dict[str, Any]] = {
                 "When the orderers had agreed on the request's block. Empty if request_notified_s is empty."),
             "request_committed_s": (
                 "real", "s",
-                "When the first peer committed the request's block. Empty if request_notified_s is empty."),
+                "When the request's block was first committed by any peer. Empty if request_notified_s is empty."),
             "request_notified_s": (
                 "real", "s",
                 "When the provider, or its MQTT gateway, received the request's chaincode event."),
@@ -915,7 +928,8 @@ TABLES: dict[str, dict[str, Any]] = {
                 "When the orderers had agreed on the response's block. Empty if response_notified_s is empty."),
             "response_committed_s": (
                 "real", "s",
-                "When the first peer committed the response's block. Empty if response_notified_s is empty."),
+                "When the response's block was first committed by any peer. Empty if response_notified_s is "
+                "empty."),
             "response_notified_s": (
                 "real", "s",
                 "When the application, or its MQTT gateway, received the response's chaincode event."),
@@ -923,10 +937,10 @@ TABLES: dict[str, dict[str, Any]] = {
                 "real", "s",
                 "When the application, or its MQTT gateway, had read the response from the ledger."),
             "delivered_s": ("real", "s", "When the response reached the application."),
-            "latency_s": ("real", "s", "Time from start_s until the request ended, whatever its outcome."),
+            "latency_s": ("real", "s", "Time from start_s until the attempt ended, whatever its outcome."),
             "outcome": (
                 "text", "",
-                "How the request ended: ok (the provider carried out the request), refused (the provider "
+                "How the attempt ended: ok (the provider carried out the request), refused (the provider "
                 "responded with a nonzero status), unavailable (the service was not registered), timeout (no "
                 "response arrived) or failed (a transaction failed, the off-chain data could not be stored, the "
                 "response could not be read, or the requester crashed)."),
@@ -941,8 +955,9 @@ TABLES: dict[str, dict[str, Any]] = {
         "row": (
             "One row per server (such as a broker, peer or orderer) and sampling interval (results.interval), "
             "with the resource usage since the server's previous row. Nodes such as devices and publishers have a"
-            " single row, at the end of the run. After 3,600 samples, consecutive samples in which all servers "
-            "were idle are merged into one row. When you average rows, weight them by the column measured_s."),
+            " single row, at the end of the run. After the first 3,600 samples, consecutive samples in which all "
+            "servers were idle share one row per server. When you average rows, weight them by the column "
+            "measured_s."),
         "join": "by-time",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -962,8 +977,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "disk_read_bytes": ("integer", "B", "Bytes that the node itself read from disk."),
             "memory_bytes": (
                 "integer", "B",
-                "Memory in use at time_s, such as public keys, ledger, world state, queued messages and "
-                "connection buffers."),
+                "Memory that the node uses at time_s, for example for public keys, ledger, world state, queued "
+                "messages and connection buffers."),
             "process_cpu_s": (
                 "real", "s",
                 "CPU time that this node's processes used, excluding other nodes on the same host. Empty for "
@@ -988,8 +1003,9 @@ TABLES: dict[str, dict[str, Any]] = {
                 "Sum of idle_j, busy_j, radio_j, sleep_j and wake_j. Empty unless idle_j and busy_j are known."),
             "measured_s": (
                 "real", "s",
-                "Duration that the row covers, minus any time in which the run was idle and only waiting for a "
-                "timeout to expire. Averages in the summary and the report exclude rows whose measured_s is 0."),
+                "Duration that the row covers, minus any time in which the whole run only waited for an "
+                "inactivity timeout, such as traffic.patience. Averages in the summary and the report exclude "
+                "rows whose measured_s is 0."),
             "sleep_j": ("real", "J", "Energy that the host consumed in deep sleep. Empty if the node never slept."),
             "wake_j": (
                 "real", "J",
@@ -1028,9 +1044,9 @@ TABLES: dict[str, dict[str, Any]] = {
     },
     "telemetry": {
         "row": (
-            "Each message from traffic.publishers has one row per subscriber to its topic. The three stages "
-            "(to_broker_s, in_broker_s and to_subscriber_s) add up to the latency. A stage's column is empty if "
-            "the message did not complete that stage."),
+            "Each message from traffic.publishers has one row per subscriber to its topic; a shared subscription "
+            "counts as one subscriber. The three stages (to_broker_s, in_broker_s and to_subscriber_s) add up to "
+            "the latency. A stage's column is empty if the message did not complete that stage."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -1050,37 +1066,36 @@ TABLES: dict[str, dict[str, Any]] = {
                 "the end of the run)."),
             "to_broker_s": (
                 "real", "s",
-                "First stage of the latency: from publishing until the complete message first reaches the "
-                "publisher's broker. This stage includes the publisher's waits for a connection, for a free slot "
-                "in its in-flight window, and for TCP retransmissions."),
+                "First stage of the latency: from sent_s until the complete message first reaches the publisher's"
+                " broker. This stage includes the publisher's waits for a connection, for a free slot in its "
+                "in-flight window, and for TCP retransmissions."),
             "in_broker_s": (
                 "real", "s",
                 "Second stage of the latency: from the message's arrival at the broker until a broker sends it to"
                 " the subscriber. If the broker sends the message more than once, the stage ends with the last "
-                "transmission. This stage includes forwarding over bridges and the time in the broker's queue for"
-                " the subscriber. The stage also includes waiting for the broker's CPU, for an offline "
-                "subscriber, or for the publisher's PUBREL (QoS 2)."),
+                "transmission. This stage includes forwarding over bridges, queuing at the broker, and waiting "
+                "for the broker's CPU, for an offline subscriber, or for the publisher's PUBREL (QoS 2)."),
             "to_subscriber_s": (
                 "real", "s",
                 "Third stage of the latency: from when the broker sends the message until the subscriber's "
                 "application receives it. At QoS 2, this stage includes the round trip until the broker's PUBREL "
                 "arrives."),
-            "cause": ("text", "", "Why the message has not arrived, as in balance.csv."),
+            "cause": ("text", "", "Why the message has not arrived (see the column cause of balance.csv)."),
         },
     },
     "transactions": {
         "row": (
             "One row per transaction or query of a simulated client, in order of completion. The timestamp of a "
             "stage is empty if the transaction did not reach that stage. For a retried transaction, submit_s and "
-            "latency_s cover all attempts, and the other columns describe the last one."),
+            "latency_s cover all attempts, and the other columns describe the last attempt."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
             "round": (
                 "text", "",
-                "Label of the round. If the transaction is not part of a workload round, this column names the "
-                "scenario section that defines the sender: platform, devices, traffic or keyVerification."),
-            "id": ("integer", "", "Index of the transaction within its round, from 0."),
+                "Label of the workload round or, for transactions outside rounds, the scenario section that "
+                "defines the sender: platform, devices, traffic or keyVerification."),
+            "id": ("integer", "", "Index of the transaction within its run and round, from 0."),
             "client": ("text", "", "The client that sent the transaction."),
             "operation": (
                 "text", "",
@@ -1102,7 +1117,7 @@ TABLES: dict[str, dict[str, Any]] = {
                 "real", "s",
                 "When the client's CommitStatus call succeeded or, with the SDK fabric-network, when the commit "
                 "event arrived. The commit event can arrive before Submit is acknowledged."),
-            "end_s": ("real", "s", "When the transaction ended."),
+            "end_s": ("real", "s", "When the transaction succeeded or failed at the client."),
             "latency_s": ("real", "s", "Time from submit_s to end_s."),
             "block": (
                 "integer", "",
@@ -1111,9 +1126,9 @@ TABLES: dict[str, dict[str, Any]] = {
                 "text", "",
                 "Result code: VALID or another TxValidationCode for a write, OK for a read, or the gRPC status of"
                 " the call that failed."),
-            "envelope_bytes": ("integer", "B", "Size of the submitted transaction."),
+            "envelope_bytes": ("integer", "B", "Size of the transaction's envelope. 0 for a query."),
             "proposal_bytes": ("integer", "B", "Size of the signed proposal."),
-            "response_bytes": ("integer", "B", "Size of the chaincode's response."),
+            "response_bytes": ("integer", "B", "Size of the payload in the chaincode's response."),
             "attempts": (
                 "integer", "",
                 "Number of attempts, including the first. It can exceed 1 only if workload.conflictRetries is "
@@ -1131,7 +1146,7 @@ TABLES: dict[str, dict[str, Any]] = {
         "columns": {
             "run": ("integer", "", "Number of the run."),
             "round": ("text", "", "Label of the workload round, as in transactions.csv."),
-            "id": ("integer", "", "Index of the transaction within its round, from 0."),
+            "id": ("integer", "", "Index of the transaction within its run and round, from 0."),
             "client": ("text", "", "The client that sent the transaction."),
             "channel": ("text", "", "Channel of the transaction."),
             "endorsed_s": ("real", "s", "When the client had received the endorsements."),
@@ -1191,8 +1206,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "airtime_s": (
                 "real", "s",
                 "Time spent transmitting, including retries, acknowledgments and management frames."),
-            "packets": ("integer", "", "Number of IP packets from this sender that were received."),
-            "packet_bytes": ("integer", "B", "Total size of the IP packets from this sender that were received."),
+            "packets": ("integer", "", "Number of this sender's IP packets that arrived over the air."),
+            "packet_bytes": ("integer", "B", "Total size of this sender's IP packets that arrived over the air."),
             "retries": (
                 "integer", "",
                 "Number of retransmissions: how often this sender repeated an attempt to send a packet, because "
@@ -1222,8 +1237,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "add-consenter-missed": {
         "meaning": (
-            "The fault add-consenter did not take effect, usually because the run ended before the start time, or"
-            " because there was nothing to affect. The column detail gives the reason."),
+            "The fault add-consenter did not take effect, usually because the run ended before the fault was due,"
+            " or there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "add-consenter-refused": {
@@ -1241,8 +1256,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "alter-data-missed": {
         "meaning": (
-            "The fault alter-data did not take effect, usually because the run ended before the start time, or "
-            "because there was nothing to affect. The column detail gives the reason."),
+            "The fault alter-data did not take effect, usually because the run ended before the fault was due, or"
+            " there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "answer-missing": {
@@ -1280,7 +1295,7 @@ EVENTS: dict[str, dict[str, Any]] = {
     "commits-resumed": {
         "meaning": (
             "A peer committed the first block that was cut after the leading orderer crashed or stopped. If the "
-            "leader changed for another reason, the event marks the commit of the first block that reached "
+            "leader changed without a crash or stop, the event marks the commit of the first block that reached "
             "consensus after the election."),
         "fields": {
             "channel": "The channel.",
@@ -1298,8 +1313,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "compromise": {
         "meaning": (
-            "A compromised orderer started to behave maliciously. Or: A compromised device started to confirm "
-            "false keys, or a compromised broker started to distribute them."),
+            "This orderer started to behave maliciously. Or: A compromised device started to confirm false keys, "
+            "or a compromised broker started to distribute them."),
         "fields": {},
     },
     "compromise-ended": {
@@ -1308,8 +1323,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "compromise-missed": {
         "meaning": (
-            "The fault compromise did not take effect, usually because the run ended before the start time, or "
-            "because there was nothing to affect. The column detail gives the reason."),
+            "The fault compromise did not take effect, usually because the run ended before the fault was due, or"
+            " there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "connection-limit": {
@@ -1338,14 +1353,14 @@ EVENTS: dict[str, dict[str, Any]] = {
         },
     },
     "consenter-added": {
-        "meaning": "The orderer was added to a channel's consenters. The event can follow the change by about 1 s.",
+        "meaning": "The orderer was added to a channel's consenters. The event can be logged about 1 s late.",
         "fields": {
             "channel": "The channel.",
             "count": "Number of consenters after the change.",
         },
     },
     "consenter-removed": {
-        "meaning": "The orderer was removed from a channel's consenters. The event can follow the change by about 1 s.",
+        "meaning": "The orderer was removed from a channel's consenters. The event can be logged about 1 s late.",
         "fields": {
             "channel": "The channel.",
             "count": "Number of consenters after the change.",
@@ -1357,8 +1372,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "crash-missed": {
         "meaning": (
-            "The fault crash did not take effect, usually because the run ended before the start time, or because"
-            " there was nothing to affect. The column detail gives the reason."),
+            "The fault crash did not take effect, usually because the run ended before the fault was due, or "
+            "there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "data-refused": {
@@ -1379,15 +1394,15 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "degrade-missed": {
         "meaning": (
-            "The fault degrade did not take effect, usually because the run ended before the start time, or "
-            "because there was nothing to affect. The column detail gives the reason."),
+            "The fault degrade did not take effect, usually because the run ended before the fault was due, or "
+            "there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "denied": {
         "meaning": (
             "A broker refused a client's credentials or keep-alive interval, or its access control list denied a "
-            "message. For each client and cause, the first occurrence has a row, and a row at the end of the run "
-            "counts the remaining ones."),
+            "message. For each client and cause, the first occurrence has a row, and one row at the end of the "
+            "run counts all later ones."),
         "fields": {
             "peer": "The client. Empty if the client has no client identifier.",
             "count": "Number of CONNECT packets or messages.",
@@ -1404,8 +1419,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "expire-missed": {
         "meaning": (
-            "The fault expire did not take effect, usually because the run ended before the start time, or "
-            "because there was nothing to affect. The column detail gives the reason."),
+            "The fault expire did not take effect, usually because the run ended before the fault was due, or "
+            "there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "failed": {
@@ -1435,8 +1450,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "flood-missed": {
         "meaning": (
-            "The fault flood did not take effect, usually because the run ended before the start time, or because"
-            " there was nothing to affect. The column detail gives the reason."),
+            "The fault flood did not take effect, usually because the run ended before the fault was due, or "
+            "there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "flood-refused": {
@@ -1455,8 +1470,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "forge-endorsement-missed": {
         "meaning": (
-            "The fault forge-endorsement did not take effect, usually because the run ended before the start "
-            "time, or because there was nothing to affect. The column detail gives the reason."),
+            "The fault forge-endorsement did not take effect, usually because the run ended before the fault was "
+            "due, or there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "fork": {
@@ -1467,10 +1482,7 @@ EVENTS: dict[str, dict[str, Any]] = {
         },
     },
     "forked": {
-        "meaning": (
-            "A peer committed a block that differs from the one that the orderers agreed on. If the orderers "
-            "themselves disagree, the peer's block is compared with that of the lowest-numbered orderer that has "
-            "a block with that number."),
+        "meaning": "A peer committed a block that differs from the one that the orderers agreed on.",
         "fields": {
             "channel": "The channel.",
         },
@@ -1485,14 +1497,14 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "freeze-missed": {
         "meaning": (
-            "The fault freeze did not take effect, usually because the run ended before the start time, or "
-            "because there was nothing to affect. The column detail gives the reason."),
+            "The fault freeze did not take effect, usually because the run ended before the fault was due, or "
+            "there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "given-up": {
         "meaning": (
-            "The simulation stopped waiting for something, usually because a timeout expired or a limit was "
-            "reached. The column detail says what was awaited."),
+            "The simulation stopped waiting for what the column detail names, usually because a timeout expired "
+            "or a limit was reached."),
         "fields": {},
     },
     "guest-invalid": {
@@ -1530,8 +1542,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "leader-stepped-down": {
         "meaning": (
-            "This Raft leader became a follower, for example because it lost its quorum, learned of a later term "
-            "or transferred its leadership."),
+            "This Raft leader became a follower, for example because it lost its quorum or learned of a later "
+            "term."),
         "fields": {
             "channel": "The channel.",
         },
@@ -1546,14 +1558,14 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "link-down-missed": {
         "meaning": (
-            "The fault link-down did not take effect, usually because the run ended before the start time, or "
-            "because there was nothing to affect. The column detail gives the reason."),
+            "The fault link-down did not take effect, usually because the run ended before the fault was due, or "
+            "there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "load-began": {
         "meaning": (
-            "The ledger's startup is complete, and the chaincode can now be invoked. The times of faults that "
-            "target a node (faults[].node) are measured from this event."),
+            "The ledger's startup is complete, and the chaincode can now be invoked. If a fault has the field "
+            "node, its times at and until count from this event."),
         "fields": {},
     },
     "log": {
@@ -1571,7 +1583,7 @@ EVENTS: dict[str, dict[str, Any]] = {
     "malformed": {
         "meaning": "A client violated the MQTT protocol, and the broker closed its connection.",
         "fields": {
-            "peer": "The client. Empty if the client has no client identifier yet.",
+            "peer": "The client. Empty if it has no client identifier yet.",
             "cause": "The violation.",
         },
     },
@@ -1594,8 +1606,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "messages-lost": {
         "meaning": (
-            "Transactions were lost because the leading orderer failed or lost its leadership. The ordering "
-            "service had acknowledged these transactions to clients, but had not yet ordered them."),
+            "Transactions were lost because the leading orderer failed or lost its leadership. They had been "
+            "acknowledged to clients, but not yet ordered."),
         "fields": {
             "channel": "The channel.",
             "count": "Number of lost transactions.",
@@ -1609,9 +1621,7 @@ EVENTS: dict[str, dict[str, Any]] = {
         },
     },
     "partition": {
-        "meaning": (
-            "A network partition began. It separates the node, and all nodes on the same side, from the nodes on "
-            "the other side."),
+        "meaning": "A network partition began that cuts the node off from the nodes on the other side.",
         "fields": {},
     },
     "partition-ended": {
@@ -1626,8 +1636,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "partition-missed": {
         "meaning": (
-            "The fault partition did not take effect, usually because the run ended before the start time, or "
-            "because there was nothing to affect. The column detail gives the reason."),
+            "The fault partition did not take effect, usually because the run ended before the fault was due, or "
+            "there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "partition-offline": {
@@ -1670,9 +1680,9 @@ EVENTS: dict[str, dict[str, Any]] = {
     "rate-limited": {
         "meaning": (
             "A broker dropped, delayed or refused a packet because of mqtt.rateLimit. For each client and cause, "
-            "the first packet has a row, and a row at the end of the run counts the remaining ones."),
+            "the first packet has a row, and one row at the end of the run counts all later ones."),
         "fields": {
-            "peer": "The client. Empty if the client has no client identifier yet.",
+            "peer": "The client. Empty if it has no client identifier yet.",
             "count": "Number of packets.",
             "cause": "What happened and the key of the limit, such as dropped by mqtt.rateLimit.publishes.",
         },
@@ -1696,8 +1706,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "records-read": {
         "meaning": (
-            "Number of records that the readers (storage.queue.readers) had consumed from the message queue by "
-            "the end of the run. The column detail also says how many records were consumed more than once."),
+            "Number of the message queue's records that the readers (storage.queue.readers) consumed during the "
+            "run. The column detail also says how many records were consumed more than once."),
         "fields": {
             "count": "Number of distinct records consumed.",
             "seconds": "Maximum latency from producer to reader.",
@@ -1711,7 +1721,7 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {
             "channel": "The channel. Empty if the proposal names no channel.",
             "cause": "The reason.",
-            "peer": "The client. Empty if the client has no client identifier yet.",
+            "peer": "The client. Empty if it has no client identifier yet.",
         },
     },
     "rejected": {
@@ -1729,8 +1739,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "remove-consenter-missed": {
         "meaning": (
-            "The fault remove-consenter did not take effect, usually because the run ended before the start time,"
-            " or because there was nothing to affect. The column detail gives the reason."),
+            "The fault remove-consenter did not take effect, usually because the run ended before the fault was "
+            "due, or there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "remove-consenter-refused": {
@@ -1743,12 +1753,11 @@ EVENTS: dict[str, dict[str, Any]] = {
         },
     },
     "replay": {
-        "meaning": (
-            "The client started a replay attack: it resubmits the valid transactions that it finds in new blocks."),
+        "meaning": "The client started to resubmit the valid transactions that it finds in new blocks.",
         "fields": {},
     },
     "replay-accepted": {
-        "meaning": "The node accepted a replayed message.",
+        "meaning": "A device or the broker accepted a replayed message.",
         "fields": {},
     },
     "replay-ended": {
@@ -1757,12 +1766,12 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "replay-missed": {
         "meaning": (
-            "The fault replay did not take effect, usually because the run ended before the start time, or "
-            "because there was nothing to affect. The column detail gives the reason."),
+            "The fault replay did not take effect, usually because the run ended before the fault was due, or "
+            "there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "replay-refused": {
-        "meaning": "The node refused a replayed message, or refused the attacker's connection.",
+        "meaning": "A device or the broker refused a replayed message, or the attacker's connection was refused.",
         "fields": {},
     },
     "replay-token": {
@@ -1771,12 +1780,12 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "replay-token-missed": {
         "meaning": (
-            "The fault replay-token did not take effect, usually because the run ended before the start time, or "
-            "because there was nothing to affect. The column detail gives the reason."),
+            "The fault replay-token did not take effect, usually because the run ended before the fault was due, "
+            "or there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "request-refused": {
-        "meaning": "The broker refused this client's request in the key verification protocol SSCP.",
+        "meaning": "The broker refused a client's request in the key verification protocol SSCP.",
         "fields": {
             "cause": "The reason.",
         },
@@ -1787,8 +1796,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "restart-missed": {
         "meaning": (
-            "The fault restart did not take effect, usually because the run ended before the start time, or "
-            "because there was nothing to affect. The column detail gives the reason."),
+            "The fault restart did not take effect, usually because the run ended before the fault was due, or "
+            "there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "revoke": {
@@ -1797,8 +1806,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "revoke-missed": {
         "meaning": (
-            "The fault revoke did not take effect, usually because the run ended before the start time, or "
-            "because there was nothing to affect. The column detail gives the reason."),
+            "The fault revoke did not take effect, usually because the run ended before the fault was due, or "
+            "there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "revoke-refused": {
@@ -1814,8 +1823,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "revoked-certificate-missed": {
         "meaning": (
-            "The fault revoked-certificate did not take effect, usually because the run ended before the start "
-            "time, or because there was nothing to affect. The column detail gives the reason."),
+            "The fault revoked-certificate did not take effect, usually because the run ended before the fault "
+            "was due, or there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "revoked-certificate-refused": {
@@ -1828,8 +1837,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "stop-missed": {
         "meaning": (
-            "The fault stop did not take effect, usually because the run ended before the start time, or because "
-            "there was nothing to affect. The column detail gives the reason."),
+            "The fault stop did not take effect, usually because the run ended before the fault was due, or there"
+            " was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "stopped": {
@@ -1850,8 +1859,8 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "sybil-missed": {
         "meaning": (
-            "The fault sybil did not take effect, usually because the run ended before the start time, or because"
-            " there was nothing to affect. The column detail gives the reason."),
+            "The fault sybil did not take effect, usually because the run ended before the fault was due, or "
+            "there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "sybil-refused": {
@@ -1859,32 +1868,32 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {},
     },
     "tamper-key": {
-        "meaning": "An attacker replaced the device's stored copy of a public key.",
+        "meaning": "An attacker replaced a device's stored copy of a public key.",
         "fields": {},
     },
     "tamper-key-missed": {
         "meaning": (
-            "The fault tamper-key did not take effect, usually because the run ended before the start time, or "
-            "because there was nothing to affect. The column detail gives the reason."),
+            "The fault tamper-key did not take effect, usually because the run ended before the fault was due, or"
+            " there was nothing to affect. The column detail gives the reason."),
         "fields": {},
     },
     "tampered-send-caught": {
         "meaning": (
-            "The device was about to encrypt data with a false copy of the recipient's public key. Key "
-            "verification failed, so the data was not sent."),
+            "A sender had a false copy of the recipient's public key. Key verification did not confirm that copy,"
+            " so no data was sent."),
         "fields": {},
     },
     "tampered-send-missed": {
         "meaning": (
-            "The device was about to encrypt data with a false copy of the recipient's public key, and key "
-            "verification did not detect the false key."),
+            "A sender had a false copy of the recipient's public key, and key verification did not detect the "
+            "false key."),
         "fields": {},
     },
     "telemetry-heard": {
         "meaning": (
-            "Recovery time after an outage: how long it took until messages from all affected publishers arrived "
-            "again. The event is written at the end of the run, once per outage that affected messages. The "
-            "column node names the first of the nodes that the outage took down."),
+            "Recovery time after an outage of brokers, publishers or subscribers: the time until each affected "
+            "publisher's messages reached its subscribers again. The event is written at the end of the run, once"
+            " per outage that affected messages. The column node names one of the nodes that were down."),
         "fields": {
             "seconds": (
                 "Recovery time from the end of the outage, rounded to milliseconds. Empty if an affected "
