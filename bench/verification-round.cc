@@ -58,7 +58,7 @@ main(int argc, char* argv[])
     CommandLine commandLine(__FILE__);
     commandLine.AddValue("devices", "Number of devices", devices);
     commandLine.AddValue("rounds", "Number of verification rounds", rounds);
-    commandLine.AddValue("packets", "Whether packets travel, or whole messages", hasPackets);
+    commandLine.AddValue("packets", "Packet level instead of message level", hasPackets);
     commandLine.Parse(argc, argv);
 
     DirectSimulator::Use(); // as a scenario's run does

@@ -218,7 +218,8 @@ DescribeKeyVerification()
         {"revoked-certificate-accepted",
             "The broker admitted an attacker with a revoked certificate."},
         {"revoked-certificate-refused",
-            "The broker refused an attacker with a revoked certificate."},
+            "The connection of an attacker with a revoked certificate closed before the broker "
+            "admitted the attacker, because of the certificate or for any other reason."},
     };
     // clang-format on
     section.tables = {OperationRow::Describe(), MessageRow::Describe()};

@@ -39,7 +39,11 @@ CheckSeparable(const ScenarioPoint& scenario)
 {
     if (!SelectStations(scenario).GetGlobs().empty())
     {
-        RefuseKey(scenario, "wifi", "no cell", "partitions communicate at message level", "wifi");
+        RefuseKey(scenario,
+                  "wifi",
+                  "no cell",
+                  "partitions communicate at message level",
+                  "a scenario with a Wi-Fi cell");
     }
     for (const auto* section : scenario.GetParts().GetAll())
     {
@@ -59,7 +63,7 @@ CheckSeparable(const ScenarioPoint& scenario)
                   "faults",
                   "no faults",
                   "the effects of an outage are counted over all nodes in one process",
-                  "faults");
+                  "a scenario with faults");
     }
     if (const auto& key = scenario.Get<BrokerRefusals>().key; !key.empty())
     {

@@ -444,7 +444,7 @@ results: { interval: 1s }
 traffic: { duration: 60s, publishers: { count: 20, interval: 20s, payload: 500B } }
 """)).answer
 
-    assert "the link from the busiest publisher node of each sample" in found.bottleneck
+    assert "the link from the momentarily busiest publisher node" in found.bottleneck
 
 
 def test_failures_say_that_they_count_once_for_each_subscriber():

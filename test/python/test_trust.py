@@ -163,7 +163,7 @@ def test_speeds_factors_and_built_in_models_are_named():
     assert list(found) == ["default Fabric cost model", "CouchDB cost model", "host profile x86-server"]
     assert found["default Fabric cost model"].outside[:3] == [
         "fabric.costFactors.commit 5 (measured: 1)", "hosts.big.speed 2 (measured: 1)", "CouchDB (measured: LevelDB)"]
-    assert "no error was measured" in str(result.answer.trust)
+    assert "it is not validated" in str(result.answer.trust)
     assert len(terminal.trust_lines(result.answer.trust)) == 3
     assert len(terminal.trust_lines(result.answer.trust, is_brief=True)) == 2
 

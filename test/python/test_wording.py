@@ -29,7 +29,7 @@ GLOSSARY = {
     r"lets? (them|(the )?results) go": "deletes",
     r"beside": "compared with, in addition to, next to",
     r"conditions? (holds?|held)": "is met",
-    r"(by|as|with) whole messages|by packets|messages as a whole": "at message level, at packet level",
+    r"whole messages|by packets|messages as a whole": "at message level, at packet level",
     r"parts? of your own": "plug-in",
     r"parts of (a|the) latency": "stages",
     r"whom it hit": "affected nodes",

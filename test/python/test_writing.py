@@ -321,6 +321,7 @@ def test_list_init_and_explain_need_no_simulator():
     ("network.trunk", ["(section)", "rate ", "queue "]), ("", ["fabric ", "sweep "]),
     ("count", ["Several names", "traffic.publishers[].count", "balance.count"]),
     ("telemetry.latency_s", ["column of telemetry.csv", "unit s"]), ("blocks.csv", ["(table)", "cut_s"]),
+    ("timeout", ["traffic.patience", "fabric.BatchTimeout"]),
     ("link-down", ["(fault type)", "until", "(event in events.csv)"]), ("faults", ["type: crash"])])
 def test_explain(command, name, words):
     code, out, _ = command("explain", name)

@@ -33,7 +33,7 @@ WORDS = {
     r"ordering\.misreported": "number of failed Submits that were committed",
     r"ordering\.undelivered": "number of transactions ordered but not delivered",
     r"ordering\.halted": "share of runs that halted", r"ordering\.forked": "share of runs with a fork",
-    r"outage\.heard": "recovery time", r"reconnect\.wait": "time to reconnect",
+    r"outage\.heard": "recovery time per outage", r"reconnect\.wait": "time to reconnect",
     r"reconnect\.last": "time until the last client has reconnected",
     r"handshake\.first": "time of the first handshake",
     r"handshake\.again": "time of a later handshake", r"handshake\.bytes": "size of a handshake",

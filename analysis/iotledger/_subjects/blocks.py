@@ -64,7 +64,7 @@ class Blocks(Subject):
         yield Section(
             "Blocks", f"{name_first_run(tables, blocks)}This section covers blocks with workload "
             "transactions, on all channels. Blocks that configure a channel or deploy a chaincode are excluded. The "
-            "table shows the block count and means per block.",
+            "table shows the number of blocks, summed over all repetitions, and means per block.",
             {"cut-reasons": _cut_reasons(blocks, *_places(tables, blocks, figures.layout(summary, tables.keys))),
              "block-sizes": _sizes(tables.of_first_run(blocks, "cut_s"), events.faults(tables),
                                    WHOLE_PAGE if is_wide else HALF_PAGE)},

@@ -63,8 +63,8 @@ class Load(Subject):
             "Utilization of the busiest core, link and disk, and the longest queueing delay. The table averages "
             "utilization separately during each kind of traffic, such as one workload round, and shows the "
             "highest mean. Warm-up and pauses between rounds are excluded. A resource whose highest mean is "
-            f"at least {percent(FULL)} is a bottleneck. The plots show the first "
-            f"run{which * (len(found) != 1)}. {tables.tell_clock()}".strip(),
+            f"at least {percent(FULL)} is a bottleneck. The table covers all repetitions, and the plots show the "
+            f"first repetition{which * (len(found) != 1)}. {tables.tell_clock()}".strip(),
             dict(_over_time(tables, labels)),
             list(zip(labels.values(), figures.CURVE_COLOURS)) if len(drawn) > 1 else [],
             tables=[Table(head, cells, len(head))])
@@ -86,7 +86,7 @@ class Use(NamedTuple):
     @property
     def name(self) -> str:
         """`the CPU of peer1.org1`."""
-        return NAMES[self.kind].format(f"the busiest {self.role} node of each sample" if self.is_spread else
+        return NAMES[self.kind].format(f"the momentarily busiest {self.role} node" if self.is_spread else
                                        self.node or self.queue) + (
             f" ({percent(self.couchdb)} of its load is CouchDB)" if self.couchdb else "")
 

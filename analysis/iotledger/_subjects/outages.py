@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 LOST, HEARD = "telemetry-lost", "telemetry-heard"
 CAUSE = "outage.lost."  # in front of the quantity of each cause
-TITLE = ("outages: messages lost per run, counted once per subscriber, and the recovery time from the end of an "
+TITLE = ("outages: messages lost per run, counted once per subscriber, and the mean recovery time from the end of an "
          "outage until messages of all affected publishers arrive again")
 COLUMNS = ("lost", "causes", "recovery time")
 

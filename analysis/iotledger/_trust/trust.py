@@ -174,7 +174,7 @@ def _sentences(row: _Row, cost: Cost) -> list[str]:
                if "ratios" in error else f"had {_main_error(error)}" if error else "")
     if cost.basis:
         ending = (f"; it {briefly}" if "ratios" in error else f", with {_main_error(error)}" if error
-                  else "; no error was measured" if "measured" in (row.first.facts or ())
+                  else "; it is not validated" if "measured" in (row.first.facts or ())
                   else "; its accuracy is not known")
         known = f"was {shortened(cost.basis, len('estimated from ') + MOST_SETUP)}{ending}."
     elif row.first.facts is None:
@@ -221,7 +221,7 @@ def _table(rows: Sequence[tuple[_Row, Cost]], points: int) -> Table:
         where = [listed(cost.roles), f"at {len(cost.points)} of {points} points" * (len(cost.points) < points)]
         users = ", ".join(filter(None, where))
         measured = (row.first.facts or {}).get("measured", {})
-        error = _tell_error(cost.error) if cost.error else "No error was measured." if measured else "Not known."
+        error = _tell_error(cost.error) if cost.error else "Not validated." if measured else "Not known."
         here = [f"Extrapolated to {listed(cost.outside)}." if cost.outside
                 else "Within the measured range." * ("range" in measured),
                 f"Estimates: {', '.join(cost.estimated)}." * bool(cost.estimated),

@@ -42,6 +42,10 @@ def explain(asked: str) -> str:
         return _in_full(Topic("scenario", "file", "The sections and keys at the top of a scenario.", [], _members("")))
     topics = _topics()
     words = _words(asked)
+    if words == ["timeout"]:  # no key has this name, and the inactivity timeouts are called patience
+        timeouts = [(topic.name, topic.meaning) for topic in topics
+                    if topic.kind == "key" and re.search("timeout|patience", topic.name, re.IGNORECASE)]
+        return "\n".join(["These keys set timeouts. Explain one by its full name:", *_columns(timeouts, is_short=True)])
     own = keys.name_of(re.sub(r"\[.*?\]", "", asked).split("."))  # hosts.broker.cores is hosts.*.cores
     measured = [] if asked.endswith(".csv") else _measured(asked, topics)
     own = None if measured else own and own.removesuffix(".*")

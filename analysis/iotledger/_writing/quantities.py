@@ -24,7 +24,9 @@ MEANINGS = {  # as in doc/results.rst and doc/limits.rst
     "latency": "the mean (default), median, max or a percentile of the latency of successful operations",
     "loss": "the failure rate; for MQTT, the share of messages that failed to reach their subscribers",
     "success": "the success rate, which is 1 minus the failure rate",
-    "throughput": "successes per second; for a round of a workload, the throughput as Caliper computes it",
+    "throughput": "successes per second after the warm-up (the first fifth of the traffic); for a round of a workload, "
+                  "Caliper's throughput, which counts failed transactions too and has no warm-up; "
+                  "in a condition, only successes after the warm-up count, even for a workload round",
     **dict.fromkeys(conditions.USED, "the utilization of the busiest node, among all nodes or those of one role"),
     "memory": "the peak memory of any node",
     conditions.BATTERY: "the shortest (default) or mean battery life of the nodes",
