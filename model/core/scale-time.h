@@ -16,14 +16,6 @@ namespace ns3
 namespace iotledger
 {
 
-/// @return std::llround of @p value, which is not negative, without calling it. Internal.
-inline int64_t
-RoundPositive(double value)
-{
-    const auto whole = static_cast<int64_t>(value);
-    return whole + (value - static_cast<double>(whole) >= 0.5 ? 1 : 0);
-}
-
 /// @return @p time multiplied by @p factor, to the nearest time step. Internal.
 inline Time
 ScaleTime(Time time, double factor)

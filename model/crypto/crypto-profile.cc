@@ -9,7 +9,6 @@
 #include "profile-file.h"
 
 #include "ns3/abort.h"
-#include "ns3/scale-time.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/text-pattern.h"
 
@@ -233,7 +232,7 @@ CryptoProfile::GetCost(CryptoOperation operation, uint64_t size, double quantile
         const auto& row = rows.front();
         cost = (row.fixed + row.perByte * static_cast<double>(size)) * GetFactor(row, quantile);
     }
-    return NanoSeconds(static_cast<uint64_t>(RoundPositive(cost)));
+    return NanoSeconds(static_cast<uint64_t>(std::llround(cost)));
 }
 
 double

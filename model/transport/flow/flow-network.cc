@@ -463,7 +463,7 @@ FlowNetwork::AssignStreams(int64_t stream)
 inline int64_t
 FlowNetwork::Link::GetTime(uint64_t bytes) const
 {
-    return RoundPositive(static_cast<double>(static_cast<int64_t>(bytes)) * stepsPerByte);
+    return std::llround(static_cast<double>(static_cast<int64_t>(bytes)) * stepsPerByte);
 }
 
 inline int64_t
