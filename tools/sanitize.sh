@@ -13,12 +13,15 @@ export ASAN_OPTIONS=${ASAN_OPTIONS-malloc_context_size=2:quarantine_size_mb=32}
 # The last two alter messages of whole runs.
 fuzzers=(mqtt-codec mqtt-broker mqtt-client scenario file message grpc raft bft key-verification ledger)
 
-# Tests that run only without sanitizers, in addition to the long_tests of tools/test.sh: they send many packets.
+# Tests that run only without sanitizers, in addition to the long_tests of tools/test.sh: they take long, by
+# sending many packets, by repeating a run or by sampling a distribution.
 # shellcheck disable=SC2034 # run_part reads it
 not_sanitized=('*Safety.*' '*/FabricOrdererSeeds.*/1' '*/TcpLossyCloseTest.*/0' 'TcpLossTest.AReceiversWindowMayBe*'
     'TcpLossTest.AQueueMayBe*' 'Platform.ADeviceServesInTwoConsortia' 'Streaming.RunsRepeatToTheByte'
     'Platform.StandsBesideAWorkload*' 'PlatformStorage.DataInAStoreCrosses*' 'Process.MakesJobsTakeTheTime*'
-    'FabricFailoverWorld.LostIsWhat*')
+    'FabricFailoverWorld.'{LostIsWhat,AnotherLeaderIsElected,SubmitsToALeaderThatIsGone}'*' 'QueueingTheory.*'
+    '*.SameSeed*' 'QueueCluster.RepeatsARun*' 'LedgerRun.ARoundThatMixesOperations*' 'Streaming.APictureTakes*'
+    'PlatformGateway.SendsWhatItHasKept*' 'FabricOrdererTest.ARestartedOrdererCatchesUp' 'ArrivalSchedule.BurstsSend*')
 
 # shellcheck disable=SC2034 # build_targets reads the variables
 build_sanitized() { # build_sanitized TARGET...
