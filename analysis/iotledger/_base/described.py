@@ -1828,7 +1828,9 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {},
     },
     "revoked-certificate-refused": {
-        "meaning": "The broker refused an attacker with a revoked certificate.",
+        "meaning": (
+            "The connection of an attacker with a revoked certificate closed before the broker admitted the "
+            "attacker, because of the certificate or for any other reason."),
         "fields": {},
     },
     "stop": {
