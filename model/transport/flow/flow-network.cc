@@ -10,7 +10,6 @@
 #include "ns3/direct-simulator.h"
 #include "ns3/network-cuts.h"
 #include "ns3/prefetch.h"
-#include "ns3/scale-time.h"
 
 #include <algorithm>
 #include <cmath>
