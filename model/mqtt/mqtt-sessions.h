@@ -54,15 +54,15 @@ struct MqttSession
     MqttConnection* connection{nullptr}; //!< null: not connected
     bool isV5{false};                    //!< its client's version, as it last connected
     bool isCleanStart{true};             //!< its client's last CONNECT asked for a new session
-    bool isResumed{false};               //!< its client has connected again and resumes it
-    bool isReceiver{false};              //!< see MqttSessions::NoteReceiver
     uint32_t expiry{0};                  //!< how long it outlives its connection [s]
     MqttOutbox outbox;
     /// Messages of QoS 2 that wait for PUBREL, by packet id (4.3.3, method B). Never iterated.
     std::unordered_map<uint16_t, MqttMessagePtr> incoming;
     std::optional<MqttWill> will;
-    EventId willEvent;     //!< publishes the will when its delay is over
-    EventId expiryEvent;   //!< ends the session
+    bool isResumed{false};  //!< its client has connected again and resumes it
+    EventId willEvent;      //!< publishes the will when its delay is over
+    EventId expiryEvent;    //!< ends the session
+    bool isReceiver{false}; //!< see MqttSessions::NoteReceiver
 };
 
 /**
