@@ -9,8 +9,9 @@ import subprocess
 import sys
 from pathlib import Path
 
+import iotledger as il
 import pytest
-from iotledger._runs import fork_server
+from iotledger._runs import fork_server, sweeps
 from iotledger._runs.fork_server import SERVERS
 
 PROGRAM = """
@@ -94,3 +95,15 @@ print(started.count(sys.executable), sorted({"matplotlib", "rich", "scipy"} & sy
     printed = subprocess.check_output([sys.executable, "-c", program], env=ENVIRONMENT, cwd=tmp_path, text=True)
     assert printed.splitlines()[-1] == "1 []"
     assert len(list(tmp_path.glob("results/quickstart/*/run*/manifest.json"))) == 4
+
+
+def test_what_an_import_sets_in_the_environment_during_a_sweep_starts_no_other_server(tmp_path, monkeypatch, quick):
+    """NumPy sets variables while it is imported, which the thread that loads the report does."""
+    started, start_server = [], fork_server.Server
+    monkeypatch.setattr(fork_server, "Server", lambda *arguments: started.append(1) or start_server(*arguments))
+    monkeypatch.setattr(sweeps, "_load_report", lambda: monkeypatch.setenv("OPENBLAS_MAIN_FREE", "1"))
+    (tmp_path / "small.yaml").write_text("keyVerification: { devices: 2, rounds: 1 }\nsweep: { repetitions: 4 }\n")
+
+    il.sweep(tmp_path / "small.yaml", out=tmp_path / "out", jobs=1)
+
+    assert os.environ["OPENBLAS_MAIN_FREE"] and len(started) == 1

@@ -85,11 +85,15 @@ class Servers:
         self._lock = threading.Lock()
         self._users = 0
         self._servers: dict[Hashable, Server] = {}
+        # Of this process, when the first `kept` began. Other threads may change `os.environ`, as importing NumPy does.
+        self.environment: dict[str, str] = {}
 
     @contextlib.contextmanager
     def kept(self) -> Iterator[None]:
         """Keeps the servers until the last such block of any thread has ended."""
         with self._lock:
+            if not self._users:
+                self.environment = dict(os.environ)
             self._users += 1
         try:
             yield

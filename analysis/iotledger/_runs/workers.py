@@ -24,7 +24,7 @@ import time
 from dataclasses import asdict, dataclass, field
 from functools import partial
 from pathlib import Path
-from typing import Iterable
+from typing import Iterable, Mapping
 
 from .._base.interrupts import how_ended
 from .._base.places import OWN_PROFILES
@@ -49,14 +49,14 @@ HUGE_PAGE = Path("/sys/kernel/mm/transparent_hugepage/hpage_pmd_size")  # [B]
 ALLOCATORS = (f"{glob.escape(sys.prefix)}/lib/libjemalloc.so.2", "/usr/lib/*/libjemalloc.so.2", "/usr/lib*/libjemalloc.so.2")
 
 
-def tuned_environment() -> dict[str, str]:
-    """The environment of a process that simulates; what the user has set stays."""
+def tuned_environment(own: Mapping[str, str] = os.environ) -> dict[str, str]:
+    """The environment of a process that simulates. @param own what the user has set, which stays"""
     allocators = [path for pattern in ALLOCATORS for path in glob.glob(pattern)]
     tuned = {"NS_GLOBAL_VALUE": SCHEDULER, **({"LD_PRELOAD": allocators[0]} if allocators else {})}
     # Huge pages save page faults. Those of some ARM kernels would waste 512 MB.
     if allocators and HUGE_PAGE.exists() and int(HUGE_PAGE.read_text(encoding="ascii")) <= 2 << 20:
         tuned["MALLOC_CONF"] = "thp:always"
-    return {**tuned, **os.environ}
+    return {**tuned, **own}
 
 
 def _carried() -> tuple[tuple[str, str], ...]:
@@ -170,7 +170,8 @@ def _start_worker(task: Task, part: Path, rank: tuple[int, int, int] | None = No
     package = str(Path(__file__).resolve().parents[2])
     paths = [package, os.environ.get("PYTHONPATH", "")]
     environment = {"PYTHONHASHSEED": "0",  # so that a set of texts has the same order in each run
-                   **tuned_environment(), **dict(task.environment), "PYTHONPATH": os.pathsep.join(filter(None, paths))}
+                   **tuned_environment(SERVERS.environment), **dict(task.environment),
+                   "PYTHONPATH": os.pathsep.join(filter(None, paths))}
     with open(task.log, "ab") as log:
         server = SERVERS.get([sys.executable, "-P", "-m", "iotledger._runs.worker"], environment, task.directory,
                              log.fileno())
