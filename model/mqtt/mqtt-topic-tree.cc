@@ -8,6 +8,7 @@
 
 #include "ns3/assert.h"
 #include "ns3/mqtt-string.h"
+#include "ns3/mqtt-topic-levels.h"
 
 #include <algorithm>
 #include <utility>
@@ -17,10 +18,20 @@ namespace ns3
 namespace iotledger
 {
 
+/// A node that a search has reached, and the levels of the topic that come after it.
+struct MqttTopicTree::Branch
+{
+    const Node* node;
+    MqttTopicLevels rest;
+    bool isFound; //!< a filter ends here
+};
+
 MqttTopicTree::MqttTopicTree()
     : m_nodes(1)
 {
 }
+
+MqttTopicTree::~MqttTopicTree() = default;
 
 MqttTopicTree::Node*
 MqttTopicTree::FindChild(const Node& node, std::string_view level)

@@ -8,7 +8,6 @@
 #define MQTT_TOPIC_TREE_H
 
 #include "ns3/mqtt-slots.h"
-#include "ns3/mqtt-topic-levels.h"
 #include "ns3/seldom.h"
 
 #include <algorithm>
@@ -68,6 +67,7 @@ class MqttTopicTree
     static constexpr uint32_t NOBODY = UINT32_MAX; //!< a publisher that is no subscriber
 
     MqttTopicTree();
+    ~MqttTopicTree();
     MqttTopicTree(const MqttTopicTree&) = delete; // nodes point to each other
     MqttTopicTree& operator=(const MqttTopicTree&) = delete;
 
@@ -133,13 +133,7 @@ class MqttTopicTree
 
     using Places = std::vector<Place>;
 
-    /// A node that a search has reached, and the levels of the topic that come after it.
-    struct Branch
-    {
-        const Node* node;
-        MqttTopicLevels rest;
-        bool isFound; //!< a filter ends here
-    };
+    struct Branch;
 
     static Subscription& Find(const Place& place);
     static Node* FindChild(const Node& node, std::string_view level);

@@ -181,7 +181,7 @@ def test_a_new_header_is_private_unless_users_need_it():
                      if path.name != "architecture.rst")
     # Released headers cannot do without these.
     included = {"connection-events.h", "fault-schedule.h", "link-degradation.h", "load-recorder.h", "missed-events.h",
-                "mqtt-observer.h", "mqtt-topic-levels.h", "result-table.h", "shared-network.h"}
+                "mqtt-observer.h", "result-table.h", "shared-network.h"}
 
     new = {header.name for header in public_headers(root)} - released - included
 
