@@ -133,7 +133,7 @@ class Queue
 };
 
 Ptr<Host>
-MakeHost(uint32_t cores)
+HostWith(uint32_t cores)
 {
     return CreateObjectWithAttributes<Host>("Cores", UintegerValue(cores));
 }
@@ -145,7 +145,7 @@ TEST(QueueingTheory, HostWaitsAsMd1AtHalfLoad)
     const double load = 0.5;
     const double expected = WaitMd1(load);
 
-    const double wait = Queue(load / SERVICE, false).Run({OnHost(MakeHost(1))}, 300'000);
+    const double wait = Queue(load / SERVICE, false).Run({OnHost(HostWith(1))}, 300'000);
 
     EXPECT_NEAR(wait, expected, TOLERANCE * expected);
 }
@@ -155,7 +155,7 @@ TEST(QueueingTheory, HostWaitsAsMd1AtHighLoad)
     const double load = 0.8;
     const double expected = WaitMd1(load);
 
-    const double wait = Queue(load / SERVICE, false).Run({OnHost(MakeHost(1))}, 1'000'000);
+    const double wait = Queue(load / SERVICE, false).Run({OnHost(HostWith(1))}, 1'000'000);
 
     EXPECT_NEAR(wait, expected, TOLERANCE * expected);
 }
@@ -166,7 +166,7 @@ TEST(QueueingTheory, HostOfTwoCoresWaitsAsMm2)
     const double load = 0.7;
     const double expected = WaitMmc(cores, load);
 
-    const double wait = Queue(cores * load / SERVICE, true).Run({OnHost(MakeHost(cores))}, 900'000);
+    const double wait = Queue(cores * load / SERVICE, true).Run({OnHost(HostWith(cores))}, 900'000);
 
     EXPECT_NEAR(wait, expected, TOLERANCE * expected);
 }
@@ -177,7 +177,7 @@ TEST(QueueingTheory, HostOfFourCoresWaitsAsMm4)
     const double load = 0.7;
     const double expected = WaitMmc(cores, load);
 
-    const double wait = Queue(cores * load / SERVICE, true).Run({OnHost(MakeHost(cores))}, 900'000);
+    const double wait = Queue(cores * load / SERVICE, true).Run({OnHost(HostWith(cores))}, 900'000);
 
     EXPECT_NEAR(wait, expected, TOLERANCE * expected);
 }
@@ -186,7 +186,7 @@ TEST(QueueingTheory, StrandWaitsAsMd1HoweverManyCoresTheHostHas)
 {
     const double load = 0.5;
     const double expected = WaitMd1(load);
-    const auto strand = CreateObject<Strand>(MakeHost(4));
+    const auto strand = CreateObject<Strand>(HostWith(4));
 
     const double wait = Queue(load / SERVICE, false).Run({OnStrand(strand)}, 300'000);
 
@@ -199,7 +199,7 @@ TEST(QueueingTheory, StrandsThatShareACoreWaitAsOneMd1)
 {
     const double load = 0.5;
     const double expected = WaitMd1(load);
-    const auto host = MakeHost(1);
+    const auto host = HostWith(1);
 
     const double wait =
         Queue(load / SERVICE, false)

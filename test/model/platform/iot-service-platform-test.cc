@@ -65,8 +65,9 @@ ParseRealBlock()
     return block;
 }
 
-const std::string SERVICE = R"({"name":"svc-load","deviceId":"d","organizationId":"o","version":1,)"
-                            R"("description":"","lastUpdateTime":"2026-01-01T00:00:00Z"})";
+const std::string A_SERVICE =
+    R"({"name":"svc-load","deviceId":"d","organizationId":"o","version":1,)"
+    R"("description":"","lastUpdateTime":"2026-01-01T00:00:00Z"})";
 
 /// @return what a peer's ledger held before the block, as far as its transactions read it
 FabricLedger
@@ -92,7 +93,7 @@ MakeLedgerBefore(const fabric::Block& block)
                 {
                     updates.Put(entry.namespace_(),
                                 read.key(),
-                                {SERVICE, {read.version().block_num(), read.version().tx_num()}});
+                                {A_SERVICE, {read.version().block_num(), read.version().tx_num()}});
                 }
             }
         }

@@ -14,7 +14,7 @@ using namespace ns3::iotledger;
 namespace
 {
 
-struct Ended
+struct EndedTransaction
 {
     double created;  //!< [s]
     double finished; //!< [s]
@@ -22,7 +22,7 @@ struct Ended
 };
 
 TransactionStatistics
-Gather(const std::vector<Ended>& transactions)
+Gather(const std::vector<EndedTransaction>& transactions)
 {
     TransactionStatistics statistics;
     statistics.Start(Seconds(10));
