@@ -9,13 +9,16 @@
 set(CMAKE_CXX_FLAGS_SANITIZE
     "-O1 -g1 -fno-omit-frame-pointer -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize=null,object-size,vptr -fno-sanitize-recover=all -DNS3_ASSERT_ENABLE -DNS3_LOG_ENABLE"
 )
+foreach(option sanitize-ignorelist sanitize-coverage-ignorelist)
+  add_compile_options("-f${option}=${CMAKE_SOURCE_DIR}/test/fuzz/library-functions.txt")
+endforeach()
+if(CMAKE_CXX_COMPILER_VERSION VERSION_LESS 15) # these releases compile this check in, and then leave it switched off
+  add_compile_options(-fsanitize-address-use-after-return=never)
+endif()
 
 # Gives the options for the units of a component and level (unity.cmake). Optimising doubles the time to compile, and
 # pays only for the event loop, the hosts and the transports, in which the tests spend their time.
 function(iot_ledger_sanitize target)
-  target_compile_options(
-    ${target} PRIVATE "-fsanitize-coverage-ignorelist=${CMAKE_SOURCE_DIR}/test/fuzz/not-covered.txt"
-  )
   if(NOT target MATCHES "^base-(hot|busy)$") # it still takes their precompiled header
     target_compile_options(${target} PRIVATE -O0 "SHELL:-Xclang -fno-validate-pch")
   endif()
