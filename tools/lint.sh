@@ -79,8 +79,8 @@ test_lint() { # test_lint REPORT (without .xml)
         export build python
         export -f lint_cases lint_format lint_unified lint_python lint_types lint_shell
         {
-            stat --format='%s unified %n' build/lint/*.cxx | sort -rn | cut -d ' ' -f 2- # the longest first
             list_linted '*.py' | grep -v '^test/' | xargs echo types
+            stat --format='%s unified %n' build/lint/*.cxx | sort -rn | cut -d ' ' -f 2- # the longest first
             list_linted '*.py' | xargs echo python
             list_linted '*.cc' '*.h' | xargs echo format
             list_linted '*.sh' iot-ledger .ci/run | xargs echo shell

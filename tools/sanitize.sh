@@ -36,7 +36,6 @@ build_sanitized() { # build_sanitized TARGET...
 # Builds in the background, with the time that other tests leave to the cores. Who needs the result waits for
 # its lock, and meets any error again.
 prepare_sanitized() {
-    set_up "${sanitize_packages[@]}"
     (step_back && build_sanitized iot-ledger-{unit,integration}-tests fuzzers) &>/dev/null &
 }
 
