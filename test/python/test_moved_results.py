@@ -8,6 +8,7 @@ import shutil
 import subprocess
 import sys
 import tarfile
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import iotledger as il
@@ -16,7 +17,7 @@ from fake_sweep import make_older
 from iotledger import cli
 from iotledger._results import merge, report
 from iotledger._runs import sweeps
-from iotledger._store import inputs, manifest
+from iotledger._store import inputs, manifest, profile_facts
 from iotledger._subjects.tables import Tables
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -274,6 +275,25 @@ def test_what_is_found_by_name_on_this_machine_is_copied_too(tmp_path, monkeypat
     shutil.rmtree(tmp_path / "home")
 
     assert list(il.run(tmp_path / "out/scenario.yaml").devices["reading"]) == [1]
+
+
+def test_a_worker_without_the_variable_of_own_profiles_writes_the_same_facts(tmp_path, monkeypatch, quick):
+    class Elsewhere(ThreadPoolExecutor):
+        def submit(self, *call):
+            monkeypatch.delenv("IOT_LEDGER_PROFILES")
+            return super().submit(*call)
+
+    write(tmp_path / "home", {"mine.yaml": profile("esp32")})
+    monkeypatch.setenv("IOT_LEDGER_PROFILES", str(tmp_path / "home"))
+    scenario = {"crypto": {"profile": "mine"}, "keyVerification": {"devices": 2, "rounds": 1}}
+
+    il.sweep(scenario, out=tmp_path / "here")
+    with Elsewhere(1) as executor:
+        il.sweep(scenario, out=tmp_path / "there", executor=executor)
+
+    here, there = (json.loads(next(tmp_path.glob(f"{name}/*/run1/manifest.json")).read_text())[profile_facts.FIELD]
+                   for name in ("here", "there"))
+    assert here and there == here
 
 
 LEDGER = {

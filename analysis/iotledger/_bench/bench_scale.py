@@ -64,7 +64,7 @@ CASES = (
     Case("fabric-quickstart.yaml, real cryptography", "scenarios/fabric-quickstart.yaml", weight=2),
 )
 JOBS = 2
-SWEEP = ("scenarios/mtp-devices.yaml",  # long enough, 40 s of CPU time or more, to have little beside its runs
+SWEEP = ("scenarios/mtp-devices.yaml",  # long enough that its runs take nearly all of the time
          {"sweep": "{ repetitions: 48 }", "keyVerification.devices": 300, "keyVerification.payload": "100B"})
 
 
