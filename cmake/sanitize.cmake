@@ -9,9 +9,21 @@
 set(CMAKE_CXX_FLAGS_SANITIZE
     "-O1 -g1 -fno-omit-frame-pointer -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize=null,object-size,vptr -fno-sanitize-recover=all -DNS3_ASSERT_ENABLE -DNS3_LOG_ENABLE"
 )
-foreach(option sanitize-ignorelist sanitize-coverage-ignorelist)
-  add_compile_options("-f${option}=${CMAKE_SOURCE_DIR}/test/fuzz/library-functions.txt")
+
+# Functions of the standard library and of protobuf are most of the code. The fuzzers need not explore them, and two
+# checks of their pointers are left out. All other checks apply to them.
+set(ignored "")
+foreach(check coverage alignment pointer-overflow)
+  string(APPEND ignored "[${check}]\n")
+  foreach(mangled _ZSt _ZNSt _ZNKSt _ZN9__gnu_cxx _ZNK9__gnu_cxx _ZN6google _ZNK6google)
+    string(APPEND ignored "fun:${mangled}*\n")
+  endforeach()
 endforeach()
+file(CONFIGURE OUTPUT ignored.txt CONTENT "${ignored}")
+add_compile_options(
+  "-fsanitize-blacklist=${CMAKE_BINARY_DIR}/ignored.txt" # ccache 4.7 reads the file only by this older name
+  "-fsanitize-coverage-ignorelist=${CMAKE_BINARY_DIR}/ignored.txt"
+)
 if(CMAKE_CXX_COMPILER_VERSION VERSION_LESS 15) # these releases compile this check in, and then leave it switched off
   add_compile_options(-fsanitize-address-use-after-return=never)
 endif()

@@ -90,7 +90,7 @@ class Servers:
 
     @contextlib.contextmanager
     def kept(self) -> Iterator[None]:
-        """Keeps the servers until the last such block of any thread has ended."""
+        """Keeps the servers, and `environment`, until the last such block of any thread has ended."""
         with self._lock:
             if not self._users:
                 self.environment = dict(os.environ)
