@@ -245,6 +245,15 @@ def test_streams_that_take_nothing_are_no_riddle(scenario, tmp_path, redirection
     assert "Traceback" not in ended.stderr and said in ended.stderr
 
 
+@pytest.mark.parametrize("redirection", ["| true", "--all | true", ">/dev/full"])
+def test_an_answer_that_cannot_be_printed_loses_no_results(scenario, redirection):
+    program = f'"$0" -c "$1" run {scenario} --set sweep={{}} {redirection}'
+    subprocess.run(["bash", "-c", program, sys.executable, PROGRAM], capture_output=True, check=False,
+                   env={**os.environ, "PYTHONPATH": os.pathsep.join([HERE, ANALYSIS])})
+
+    assert {"manifest.json", "report.html", "summary.csv"} <= set(os.listdir("results/fake-sweep"))
+
+
 def test_a_terminal_is_never_too_narrow_or_too_plain_for_the_summary(scenario):
     program = [sys.executable, "-c", PROGRAM, "run", scenario, "--all", "--set",
                "sweep={keyVerification.devices: [2]}"]

@@ -85,11 +85,18 @@ class Printer:
         self.has_failed = False  # whether a point does not meet the scenario's requirement
 
     def __call__(self, tables: Any, summary: Any, scenario: Any) -> None:
-        from .._results import answer, report
-        from .._subjects import chaincode_times
+        from .._results import answer
 
         self.answer = answer.of(tables, summary, scenario)
         self.has_failed = not all(self.answer.passed.values())
+        # If standard output is closed or full, the results must still be written. The next output fails again.
+        with contextlib.suppress(OSError, SystemExit):  # Rich exits at a broken pipe
+            self._print(tables, summary)
+
+    def _print(self, tables: Any, summary: Any) -> None:
+        from .._results import report
+        from .._subjects import chaincode_times
+
         print(self.answer)
         chaincode_times.print_times(tables.folder)
         if self._prints_all:
