@@ -211,7 +211,10 @@ def test_runs_are_kept_for_other_cores_but_not_for_none(quick, tmp_path):
     first = made(1)
     assert [own["name"] for own in first["partitions"]] == ["cloud", "north", "south"]
     assert made(2) == first
-    assert "partitions" not in made(None)
+    with pytest.warns(UserWarning, match="1 finished run with --cores is repeated without it"):
+        assert "partitions" not in made(None)
+    with pytest.warns(UserWarning, match="1 finished run without --cores is repeated with it"):
+        assert "partitions" in made(2)
 
 
 @pytest.mark.parametrize("cut, setting, key, why", [

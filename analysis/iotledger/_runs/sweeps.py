@@ -268,7 +268,9 @@ def prepare(plan: Plan, changed: folders.Pairs | None = None, replace: bool = Tr
         merge.write_text(folder / "scenario.yaml", point.yaml)
     folders.remove_points(plan.out, planned)
     missing = [task for task in plan.tasks if not _is_finished(task)]
-    others = {task for task in missing if _is_of_another_build(plan, task, changed or {})}
+    others = {task for task in missing if _is_of_any_build(plan, task, changed or {}, task.cores > 0)}
+    if switched := [task for task in missing if _is_of_any_build(plan, task, changed or {}, not task.cores)]:
+        _name_switched(plan, switched)
     if plan.keep:
         missing = [task for task in missing if task not in others]
     elif others:
@@ -283,10 +285,18 @@ def _is_finished(task: Task, contents: bool = True) -> bool:
                                 task.parcel.folders if task.parcel else ())
 
 
-def _is_of_another_build(plan: Plan, task: Task, changed: folders.Pairs) -> bool:
+def _is_of_any_build(plan: Plan, task: Task, changed: folders.Pairs, is_cut: bool) -> bool:
     parcel = task.parcel or Parcel(())
     return folders.has_run(Path(task.folder), plan.resolved[task.point], plan.inputs, task.run, task.traces, changed,
-                           (parcel.digest, parcel.older_digest), parcel.folders, task.cores > 0)
+                           (parcel.digest, parcel.older_digest), parcel.folders, is_cut)
+
+
+def _name_switched(plan: Plan, tasks: Sequence[Task]) -> None:
+    """Says that finished runs are repeated because --cores was added or omitted, while there is time to stop that."""
+    then, now = ("without", "with") if tasks[0].cores else ("with", "without")
+    warnings.warn(f"{plan.out}: {len(tasks)} finished {noun(len(tasks), 'runs')} {then} --cores "
+                  f"{'is' if len(tasks) == 1 else 'are'} repeated {now} it, because the results differ slightly",
+                  stacklevel=3)
 
 
 def _name_others(plan: Plan, count: int, changed: folders.Pairs | None) -> None:
