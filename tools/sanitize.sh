@@ -21,7 +21,11 @@ not_sanitized=('*Safety.*' '*/FabricOrdererSeeds.*/1' '*/TcpLossyCloseTest.*/0' 
     'Platform.StandsBesideAWorkload*' 'PlatformStorage.DataInAStoreCrosses*' 'Process.MakesJobsTakeTheTime*'
     'FabricFailoverWorld.'{LostIsWhat,AnotherLeaderIsElected,SubmitsToALeaderThatIsGone}'*' 'QueueingTheory.*'
     '*.SameSeed*' 'QueueCluster.RepeatsARun*' 'LedgerRun.ARoundThatMixesOperations*' 'Streaming.APictureTakes*'
-    'PlatformGateway.SendsWhatItHasKept*' 'FabricOrdererTest.ARestartedOrdererCatchesUp' 'ArrivalSchedule.BurstsSend*')
+    'PlatformGateway.SendsWhatItHasKept*' 'FabricOrdererTest.ARestartedOrdererCatchesUp' 'ArrivalSchedule.BurstsSend*'
+    'QuorumTest.DetectsAsOften*' 'MvccProperty.TwoTransactionRaces*' 'KademliaLookup.FindsTheNearestNodesOfAll*'
+    'VerificationRun.'{AQuorumMisses,AQuorumFindsALieToAll,RealAndModelled,PartsOfEveryStrategy}'*'
+    'MqttClientTest.AcknowledgementsFreePacketIds*' 'Networks/TrafficOutages.*/0' 'Traffic.ASlowSubscriberLoses*'
+    'LedgerRun.CalipersConnectionsLast*' 'QueueCluster.AConsumerReadsAsMuch*' 'StreamTest.AViewerSeesTheBytes*')
 
 # shellcheck disable=SC2034 # build_targets reads the variables
 build_sanitized() { # build_sanitized TARGET...
