@@ -37,8 +37,9 @@ lint_format() { # lint_format FILE...
 }
 
 lint_unified() { # lint_unified FILE
-    local checks=""
-    [[ $1 != */UnifiedSource-test.cxx ]] || checks="-clang-analyzer-*" # each assertion doubles the paths of a test
+    # Two slow checks: the first does not look into included sources, and C++23 refuses what the second finds.
+    local checks=-misc-unused-using-decls,-bugprone-stringview-nullptr
+    [[ $1 != */UnifiedSource-test.cxx ]] || checks+=",-clang-analyzer-*" # each assertion doubles the paths of a test
     # The analyzer follows fewer paths through a function than the 225,000 steps of its default.
     clang-tidy --quiet --header-filter='\.cc$' --checks="$checks" "$1" -- -std=c++17 -I. -I"$build/include" \
         -I"$build/proto" -Itest/support \
