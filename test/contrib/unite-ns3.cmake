@@ -22,7 +22,7 @@ function(unite_ns3)
     )
     target_compile_options(lib${module}-obj PRIVATE -w)
   endforeach()
-  # These define names that other sources of their module define too.
+  # These do not compile in one unit with the other sources of their module.
   foreach(source network/model/buffer network/utils/mac48-address network/utils/mac64-address stats/model/sqlite-output
                  traffic-control/model/codel-queue-disc
   )

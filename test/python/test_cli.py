@@ -233,23 +233,25 @@ def test_a_full_disk_is_one_line_and_leaves_nothing_half_made(scenario, capfd, m
         "scenario.yaml"]
 
 
+def run_redirected(scenario, redirection):
+    program = f'"$0" -c "$1" run {scenario} --set sweep={{}} {redirection}; exit ${{PIPESTATUS[0]}}'
+    return subprocess.run(["bash", "-c", program, sys.executable, PROGRAM], text=True,
+                          env={**os.environ, "PYTHONPATH": os.pathsep.join([HERE, ANALYSIS])},
+                          capture_output=True, check=False)
+
+
 @pytest.mark.parametrize("redirection, code, said", [
     ("| true", 1, ""), ("2>&1 | true", 1, ""), (">/dev/full", 1, "No space left on device"),
     ("<&- >&-", 0, ""), ("2>&-", 0, ""), ("<&- >&- 2>&-", 0, "")])
 def test_streams_that_take_nothing_are_no_riddle(scenario, tmp_path, redirection, code, said):
-    program = f'"$0" -c "$1" run {scenario} --set sweep={{}} {redirection}; exit ${{PIPESTATUS[0]}}'
-    ended = subprocess.run(["bash", "-c", program, sys.executable, PROGRAM], text=True,
-                           env={**os.environ, "PYTHONPATH": os.pathsep.join([HERE, ANALYSIS])},
-                           capture_output=True, check=False)
+    ended = run_redirected(scenario, redirection)
     assert ended.returncode == code
     assert "Traceback" not in ended.stderr and said in ended.stderr
 
 
 @pytest.mark.parametrize("redirection", ["| true", "--all | true", ">/dev/full"])
 def test_an_answer_that_cannot_be_printed_loses_no_results(scenario, redirection):
-    program = f'"$0" -c "$1" run {scenario} --set sweep={{}} {redirection}'
-    subprocess.run(["bash", "-c", program, sys.executable, PROGRAM], capture_output=True, check=False,
-                   env={**os.environ, "PYTHONPATH": os.pathsep.join([HERE, ANALYSIS])})
+    run_redirected(scenario, redirection)
 
     assert {"manifest.json", "report.html", "summary.csv"} <= set(os.listdir("results/fake-sweep"))
 

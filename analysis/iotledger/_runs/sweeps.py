@@ -268,8 +268,8 @@ def prepare(plan: Plan, changed: folders.Pairs | None = None, replace: bool = Tr
         merge.write_text(folder / "scenario.yaml", point.yaml)
     folders.remove_points(plan.out, planned)
     missing = [task for task in plan.tasks if not _is_finished(task)]
-    others = {task for task in missing if _is_of_any_build(plan, task, changed or {}, task.cores > 0)}
-    if switched := [task for task in missing if _is_of_any_build(plan, task, changed or {}, not task.cores)]:
+    others = {task for task in missing if _has_run(plan, task, changed, is_cut=task.cores > 0)}
+    if switched := [task for task in missing if _has_run(plan, task, changed, is_cut=task.cores == 0)]:
         _name_switched(plan, switched)
     if plan.keep:
         missing = [task for task in missing if task not in others]
@@ -285,10 +285,11 @@ def _is_finished(task: Task, contents: bool = True) -> bool:
                                 task.parcel.folders if task.parcel else ())
 
 
-def _is_of_any_build(plan: Plan, task: Task, changed: folders.Pairs, is_cut: bool) -> bool:
+def _has_run(plan: Plan, task: Task, changed: folders.Pairs | None, is_cut: bool) -> bool:
+    """Whether any build has finished a task's run. @param is_cut whether it did so with --cores"""
     parcel = task.parcel or Parcel(())
-    return folders.has_run(Path(task.folder), plan.resolved[task.point], plan.inputs, task.run, task.traces, changed,
-                           (parcel.digest, parcel.older_digest), parcel.folders, is_cut)
+    return folders.has_run(Path(task.folder), plan.resolved[task.point], plan.inputs, task.run, task.traces,
+                           changed or {}, (parcel.digest, parcel.older_digest), parcel.folders, is_cut)
 
 
 def _name_switched(plan: Plan, tasks: Sequence[Task]) -> None:
