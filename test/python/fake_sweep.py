@@ -14,7 +14,7 @@ import pytest
 import yaml
 from iotledger._results import merge, report
 from iotledger._runs import sweeps
-from iotledger._store import manifest
+from iotledger._store import manifest, stored
 from iotledger._subjects.tables import Tables
 
 RUN_POINT = "fake_point:run_point"
@@ -30,6 +30,12 @@ sweep:
 """
 
 
+def forget_simulator():
+    """Clears the caches of what the simulator, or the fake, has answered."""
+    for cached in (manifest.program_digest, stored.read_today, stored._table):
+        cached.cache_clear()
+
+
 @pytest.fixture(autouse=True, scope="module")
 def fake():
     """Puts the fake in the simulator's place, here and in worker processes."""
@@ -43,7 +49,7 @@ def fake():
         patch.setattr(manifest, "_libraries", lambda has_ledger: [])  # of the simulator, which other tests may have loaded
         patch.setattr(sweeps, "_load_report", lambda: None)  # its thread could outlast the test
         patch.setenv("PYTHONPATH", os.pathsep.join([HERE, ANALYSIS]))
-        manifest.program_digest.cache_clear()
+        forget_simulator()
         yield fake_core
     for name in set(sys.modules) - known:  # they may hold on to the fake
         if name.startswith("iotledger."):
@@ -52,7 +58,7 @@ def fake():
             vars(sys.modules.get(package, iotledger)).pop(module, None)
     for name in iotledger.__all__:  # looked up when first used
         vars(iotledger).pop(name, None)
-    manifest.program_digest.cache_clear()
+    forget_simulator()
 
 
 @pytest.fixture(scope="module")
