@@ -340,12 +340,13 @@ def test_check_takes_a_benchmark_and_names_the_settings_that_have_no_effect(tmp_
 
 
 @needs_node
-def test_a_workspace_calls_real_chaincode_with_one_command(examples):  # noqa: F811
+def test_a_workspace_calls_real_chaincode_with_one_command(quick, examples):  # noqa: F811
     scenario(examples, submit="await this.send(call('Record', 'meter', '230'));", clean_up="""
         say(JSON.parse((await this.send({ ...call('Readings', 'meter'), readOnly: true })).GetResult()).length);""")
     (examples / "bench.yaml").write_text(json.dumps({"test": {"workers": {"number": 2}, "rounds": [
         {"label": "record", "txNumber": 6, "rateControl": rate(10), "workload": {"module": "load.js"}}]}}))
-    done = command(examples, "run", "bench.yaml", "--chaincode", "meters", "--set", "fabric.stateDatabase=CouchDB")
+    done = command(examples, "run", "bench.yaml", "--chaincode", "meters", "--set", "fabric.stateDatabase=CouchDB",
+                   "--set", "fabric.chaincodeProcess=shared")
 
     assert done.returncode == 0, done.stderr
     results = examples / "results" / "bench"

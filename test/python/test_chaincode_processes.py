@@ -17,6 +17,7 @@ import iotledger as il
 import pytest
 from in_process import call
 from iotledger._find import limit_cost
+from iotledger._results import report
 from iotledger._subjects import chaincode_times
 
 FAKE = Path(__file__).with_name("fake_chaincode.py")
@@ -406,9 +407,11 @@ def test_a_sweep_builds_once_repeats_its_runs_after_an_edit_and_keeps_a_copy(tmp
         il.sweep(folder / "s.yaml", out=out, jobs=2)
         return (out / "0001" / "run1" / "manifest.json").read_text()
 
-    first = sweep()
-    assert len(calls.read_text().splitlines()) == 1
-    assert sweep() == first
+    with monkeypatch.context() as patch:
+        patch.setattr(report, "build", lambda *_: None)  # only the later reports are read
+        first = sweep()
+        assert len(calls.read_text().splitlines()) == 1
+        assert sweep() == first
     (folder / "node_modules" / "a").mkdir(parents=True)  # which only the original has
     (folder / "package.json").write_text((folder / "package.json").read_text() + "\n")
     assert sweep() != first and len(calls.read_text().splitlines()) == 1

@@ -24,6 +24,7 @@ from iotledger import cli
 from iotledger._base.points import Point
 from iotledger._bench import bench, bench_answer, bench_ledger, bench_scale
 from iotledger._results.result import Result
+from iotledger._runs.fork_server import SERVERS
 from iotledger._subjects.tables import Tables
 from iotledger._subjects import failures
 
@@ -133,6 +134,7 @@ def test_a_node_that_is_not_there_is_not_recorded_in_silence(quick, scenario, ca
             in capfd.readouterr().err)
 
 
+@SERVERS.kept()
 def test_what_is_to_be_recorded_decides_which_runs_are_made_anew(quick, scenario):
     folder = Path("results/fake-sweep")
     command = ["run", scenario, "--set", "sweep.repetitions=1"]
@@ -171,11 +173,13 @@ def test_a_bad_value_in_a_sweep_runs_nothing(scenario, capfd):
     assert not Path("results").exists()
 
 
+@SERVERS.kept()
 def test_results_of_another_scenario_are_replaced_only_when_asked(scenario, capfd):
-    assert call("run", scenario) == 0
+    command = ("run", scenario, "--set", "sweep={keyVerification.devices: [3]}")
+    assert call(*command) == 0
     before = digests("results/fake-sweep")
     capfd.readouterr()
-    other = ("run", scenario, "--set", "keyVerification.rounds=2")
+    other = (*command, "--set", "keyVerification.rounds=2")
     assert call(*other) == 2
     assert capfd.readouterr().err == (
         "results/fake-sweep: has the results of another scenario (keyVerification.rounds: 3 there, 2 here); "
@@ -240,19 +244,21 @@ def run_redirected(scenario, redirection):
                           capture_output=True, check=False)
 
 
-@pytest.mark.parametrize("redirection, code, said", [
-    ("| true", 1, ""), ("2>&1 | true", 1, ""), (">/dev/full", 1, "No space left on device"),
-    ("<&- >&-", 0, ""), ("2>&-", 0, ""), ("<&- >&- 2>&-", 0, "")])
-def test_streams_that_take_nothing_are_no_riddle(scenario, tmp_path, redirection, code, said):
+@pytest.mark.parametrize("redirection, code", [
+    ("2>&1 | true", 1), ("<&- >&-", 0), ("2>&-", 0), ("<&- >&- 2>&-", 0)])
+def test_streams_that_take_nothing_are_no_riddle(scenario, redirection, code):
     ended = run_redirected(scenario, redirection)
     assert ended.returncode == code
+    assert "Traceback" not in ended.stderr
+
+
+@pytest.mark.parametrize("redirection, said", [
+    ("| true", ""), ("--all | true", ""), (">/dev/full", "No space left on device")])
+def test_an_answer_that_cannot_be_printed_loses_no_results(scenario, redirection, said):
+    ended = run_redirected(scenario, redirection)
+
+    assert ended.returncode == 1
     assert "Traceback" not in ended.stderr and said in ended.stderr
-
-
-@pytest.mark.parametrize("redirection", ["| true", "--all | true", ">/dev/full"])
-def test_an_answer_that_cannot_be_printed_loses_no_results(scenario, redirection):
-    run_redirected(scenario, redirection)
-
     assert {"manifest.json", "report.html", "summary.csv"} <= set(os.listdir("results/fake-sweep"))
 
 
@@ -338,7 +344,7 @@ def descendants(process):
     return [*children, *(own for child in children for own in descendants(child))]
 
 
-def test_interrupt_stops_at_once_and_the_same_command_resumes(scenario, tmp_path):
+def test_interrupt_stops_at_once_and_the_same_command_resumes(scenario, tmp_path, monkeypatch, capfd):
     folder = tmp_path / "out"
     command = [sys.executable, "-c", PROGRAM, "run", scenario, "--jobs", "2", "--out", folder]
     slow = ["--set", "test.sleep=600", "--set", "test.only=2"]  # repetition 1 is quick
@@ -361,10 +367,9 @@ def test_interrupt_stops_at_once_and_the_same_command_resumes(scenario, tmp_path
     assert kept
 
     # The scenario is the same; only the fake does not sleep any more.
-    environment["FAKE_AWAKE"] = "1"
-    ended = subprocess.run([*command, *slow], env=environment, capture_output=True, text=True)
-    assert ended.returncode == 0, ended.stderr
-    assert f"{len(kept)} of them finished before" in ended.stderr
+    monkeypatch.setenv("FAKE_AWAKE", "1")
+    assert call(*command[3:], *slow) == 0
+    assert f"{len(kept)} of them finished before" in capfd.readouterr().err
     assert {name: stamp for name, stamp in stamps(folder).items() if name in kept} == kept
     assert (folder / "report.html").exists()
 
@@ -377,11 +382,11 @@ def is_running(process):
         return False
 
 
-@pytest.mark.parametrize("signal_number, patience", [
-    (signal.SIGKILL, 0), (signal.SIGKILL, 1), (signal.SIGTERM, 1), (signal.SIGHUP, 1)])
-def test_workers_end_with_their_parent(quick, scenario, tmp_path, monkeypatch, signal_number, patience):
+@pytest.mark.parametrize("signal_number, patience, runs", [  # with few runs left, a thread loads the report's libraries
+    (signal.SIGKILL, 0, 5), (signal.SIGKILL, 1, 5), (signal.SIGTERM, 1, 2), (signal.SIGHUP, 1, 5)])
+def test_workers_end_with_their_parent(quick, scenario, tmp_path, monkeypatch, signal_number, patience, runs):
     command = [sys.executable, "-c", PROGRAM, "run", scenario, "--jobs", "2", "--out",
-               tmp_path / "out", "--set", "test.sleep=600", "--set", "sweep={repetitions: 2}"]
+               tmp_path / "out", "--set", "test.sleep=600", "--set", f"sweep={{repetitions: {runs}}}"]
     environment = {**os.environ, "PYTHONPATH": os.pathsep.join([HERE, ANALYSIS])}
     process = subprocess.Popen(command, env=environment, stderr=subprocess.DEVNULL)
     while len(workers := descendants(process.pid)) < (3 if patience else 2):

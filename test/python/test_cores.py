@@ -15,6 +15,7 @@ import iotledger as il
 import numpy as np
 import pytest
 from iotledger import cli
+from iotledger._runs.fork_server import SERVERS
 from test_executors import OPEN_MPI
 
 MPI = ["mpiexec", "-n", "2", sys.executable]
@@ -44,6 +45,13 @@ pytestmark = pytest.mark.filterwarnings("ignore:this will probably be .* without
 by_both = pytest.mark.parametrize("cut", SCENARIOS)
 
 
+@pytest.fixture(autouse=True, scope="module")
+def one_fork_server():
+    """For all sweeps, because its start takes longer than most of their runs."""
+    with SERVERS.kept():
+        yield
+
+
 def scenario_of(cut, settings=None):
     scenario = il.Scenario.parse(SCENARIOS[cut])
     for key, value in (settings or {}).items():
@@ -70,7 +78,7 @@ def in_order(result):
 
 
 @by_both
-def test_the_number_of_cores_changes_no_byte(cut, tmp_path):
+def test_the_number_of_cores_changes_no_byte(quick, cut, tmp_path):
     for cores in (1, 2, 8):
         result = il.sweep(scenario_of(cut, ROUGH), cores=cores, out=tmp_path / str(cores))
     assert (result.telemetry["outcome"] == "ok").sum() == 600
@@ -78,14 +86,14 @@ def test_the_number_of_cores_changes_no_byte(cut, tmp_path):
     assert tables_in(tmp_path / "1") == tables_in(tmp_path / "2") == tables_in(tmp_path / "8")
 
 
-@by_both
-def test_two_ranks_of_mpi_write_the_same_bytes(cut, tmp_path):
-    scenario = scenario_of(cut, ROUGH)
+@pytest.mark.parametrize("cut, repetitions", [("sites", 2), ("bridges", 1)])
+def test_two_ranks_of_mpi_write_the_same_bytes(cut, repetitions, tmp_path):
+    scenario = scenario_of(cut, {**ROUGH, "traffic.duration": "4s"})
     command = [*MPI, "-m", "iotledger", *arguments(tmp_path, scenario, "--cores", "1", "--executor", "mpi"),
-               "--set", "sweep.repetitions=2"]
+               "--set", f"sweep.repetitions={repetitions}"]
     ended = subprocess.run(command, env={**os.environ, **OPEN_MPI}, capture_output=True, text=True, timeout=120)
     assert ended.returncode == 0, ended.stderr
-    il.sweep(scenario, repetitions=2, cores=2, out=tmp_path / "here")
+    il.sweep(scenario, repetitions=repetitions, cores=2, out=tmp_path / "here")
     assert tables_in(tmp_path / "out") == tables_in(tmp_path / "here")
 
 
@@ -99,7 +107,7 @@ def test_two_ranks_of_mpi_write_the_same_bytes(cut, tmp_path):
     {"mqtt.listenBacklog": 2, "mqtt.connectCost": "20ms", "traffic.startSpread": "0s"},  # SYNs are dropped
 ], ids=str)
 def test_each_message_takes_as_long_as_in_one_piece(quick, cut, settings):
-    scenario = scenario_of(cut, settings)
+    scenario = scenario_of(cut, {"traffic.duration": "4s", **settings})
     whole, parted = il.run(scenario), il.sweep(scenario, cores=2)
     expected, got = in_order(whole), in_order(parted)
     assert len(got) == len(expected) > 0 and (got["outcome"] == "ok").all()

@@ -8,10 +8,11 @@ import traceback
 import warnings
 from time import sleep
 
+import in_process
 import iotledger as il
 import pytest
 from iotledger._parts import tasks
-from test_own_code import SMALL, command
+from test_own_code import SMALL
 
 HEAD = """\
 import asyncio, time
@@ -148,7 +149,7 @@ def test_the_command_shows_the_line(call, words, tmp_path):
     (tmp_path / "meter.py").write_text(f"{HEAD}async def meter(node):\n    while True:\n        {call}\n")
     (tmp_path / "plant.yaml").write_text('devices: { meter: { program: "meter:meter" } }\n')
 
-    _, complaint, code = command("run", "plant.yaml", cwd=tmp_path)
+    _, complaint, code = in_process.call("run", "plant.yaml", cwd=tmp_path)
 
     assert code == 1 and f'meter.py", line 6, in meter\n    {call}\n' in complaint and words in complaint
 

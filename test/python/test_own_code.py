@@ -10,6 +10,7 @@ import signal
 import subprocess
 import sys
 import textwrap
+import threading
 import time
 import traceback
 from pathlib import Path
@@ -113,7 +114,9 @@ def test_the_same_seed_gives_the_same_files_in_other_processes(quick, folder):
 SCRIPT = """\
 import sys
 import iotledger as il
+from iotledger._results import report
 
+report.build = report.load_libraries = lambda *_: None  # nobody reads the report
 FACTOR = int(sys.argv[1])
 
 class Meter:
@@ -189,9 +192,9 @@ def test_a_module_that_does_not_compile_shows_its_line(folder):
     assert code == 2 and 'helpers.py", line 1' in complaint and "SyntaxError" in complaint
 
 
-def test_the_command_shows_a_workers_traceback_once_and_what_was_printed(folder):
+def test_the_command_shows_a_workers_traceback_once_and_what_was_printed(quick, folder):
     (folder / "plant.py").write_text(PLANT + "        print('so far')\n        raise ValueError('no reading')\n")
-    _, complaint, code = command("run", "plant.yaml", "--set", "sweep.repetitions=2", cwd=folder)
+    _, complaint, code = call("run", "plant.yaml", "--set", "sweep.repetitions=2", cwd=folder)
     lines = complaint.splitlines()
     first = lines.index("Traceback (most recent call last):")
 
@@ -319,9 +322,8 @@ ENDLESS = {
 }
 
 
-@pytest.mark.parametrize("how", ["Ctrl-C", "an editor"])
 @pytest.mark.parametrize("scenario", ENDLESS.values(), ids=ENDLESS)
-def test_an_interrupt_ends_a_run_that_would_last(scenario, how, tmp_path):
+def test_an_interrupt_ends_a_run_that_would_last(scenario, tmp_path):
     process = python("-c", textwrap.dedent(f"""
         import _thread, sys, threading
         import iotledger as il
@@ -343,26 +345,29 @@ def test_an_interrupt_ends_a_run_that_would_last(scenario, how, tmp_path):
                 _thread.interrupt_main()
 
         threading.Thread(target=stop, daemon=True).start()
-        try:
-            il.run({scenario}, on={{"MqttBroker.Connected": lambda _: print("runs", flush=True)}}
-                   if "program" in {scenario!r} else print("runs", flush=True))
-        except KeyboardInterrupt:
-            print("then", len(il.run({{"keyVerification": {{"rounds": 1}}}}).operations))
+        for how in ("Ctrl-C", "an editor"):
+            try:
+                il.run({scenario}, on={{"MqttBroker.Connected": lambda _: print("runs", flush=True)}}
+                       if "program" in {scenario!r} else print("runs", flush=True))
+            except KeyboardInterrupt:
+                print(how, "then", len(il.run({{"keyVerification": {{"rounds": 1}}}}).operations))
         """), cwd=tmp_path, stdin=subprocess.PIPE, preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL))
+    limit = threading.Timer(120, process.kill)
+    limit.start()
     try:
         assert process.stdout.readline() == "runs\n"
         time.sleep(0.5)
-        if how == "Ctrl-C":
-            process.send_signal(signal.SIGINT)
-        said, complaint = process.communicate("" if how == "Ctrl-C" else "stop\n", timeout=120)
+        process.send_signal(signal.SIGINT)
+        assert (process.stdout.readline(), process.stdout.readline()) == ("Ctrl-C then 5\n", "runs\n")
+        time.sleep(0.5)
+        assert process.communicate("stop\n") == ("an editor then 5\n", "")
     finally:
+        limit.cancel()
         process.kill()
-
-    assert (said, complaint) == ("then 5\n", "")
 
 
 @pytest.mark.long
-def test_memory_is_flat_over_a_thousand_runs(folder):
+def test_memory_is_flat_over_hundreds_of_runs(folder):
     (folder / "plant.py").write_text(PLANT + "        await node.publish('a', 1, qos=1)\n"
                                      "async def ask(owner, key, node):\n    return await node.ask()\n")
     (folder / "plant.yaml").write_text(SCENARIO + "keyVerification: { rounds: 1, verification: 'plant:ask' }\n")
@@ -370,15 +375,15 @@ def test_memory_is_flat_over_a_thousand_runs(folder):
         import gc
         import iotledger as il
 
-        for number in range(1, 1201):
+        for number in range(1, 551):
             il.run("plant.yaml", on={"MqttBroker.Received": lambda trace: None})
-            if number in (200, 1200):
+            if number in (50, 550):
                 gc.collect()
                 print(int(open("/proc/self/statm").read().split()[1]) * 4096)
         """), cwd=folder).communicate()
     early, late = map(int, said.split())
 
-    assert not complaint and late - early < 2_000_000  # 2 kB a run; each takes a hundred times as much
+    assert not complaint and late - early < 1_000_000  # 2 kB a run; each takes a hundred times as much
 
 
 def test_a_named_module_in_the_current_folder_goes_before_an_installed_one_and_no_other_does(tmp_path):

@@ -17,6 +17,13 @@ def read(folder, text):
     return read_runs(folder)
 
 
+@pytest.fixture(scope="module")
+def clean(tmp_path_factory):
+    """The scenario of the clean table, as YAML."""
+    run, = read(tmp_path_factory.mktemp("clean"), CLEAN)
+    return make_scenario(run).to_yaml()
+
+
 @pytest.mark.parametrize("text", [
     f"{SEMICOLONS}\r\nrequest;lan;0,5s;2.097.152;;1;1;1.000;213,7;0,0047\r\n",
     f"sep=;\n{SEMICOLONS}\nrequest;lan;0,5;2MB;n/a;1;1;1\u00a0000;213,7;4,7E-03;;\n",
@@ -27,12 +34,13 @@ def read(folder, text):
     "Request, LAN, 500 ms, 2097152, #N/A, 1, 1, 1000.0, 213.7, 4.7",
     f'{HEAD}\nrequest,lan,500ms,"2,097,152",,1,1,"1,000",213.7 tps,0.0047 s # by hand\n',
 ])
-def test_a_saved_table_means_what_the_clean_one_does(tmp_path, text):
-    (clean,), (saved,) = read(tmp_path, CLEAN), read(tmp_path, text)
+def test_a_saved_table_means_what_the_clean_one_does(clean, tmp_path, text):
+    saved, = read(tmp_path, text)
+    scenario = make_scenario(saved)
 
     assert (saved.transactions, saved.row["tps"], saved.row["lat_mean"]) == (1000, 213.7, pytest.approx(0.0047))
-    assert make_scenario(saved).to_yaml() == make_scenario(clean).to_yaml()
-    assert make_scenario(saved).get("fabric.BatchTimeout") == "500ms"
+    assert scenario.to_yaml() == clean
+    assert scenario.get("fabric.BatchTimeout") == "500ms"
 
 
 @pytest.mark.parametrize("text, said", [

@@ -19,7 +19,15 @@ from iotledger._base.progress import TimeLeft
 from iotledger._results import merge
 from iotledger._results.result import Result
 from iotledger._runs import sweeps
+from iotledger._runs.fork_server import SERVERS
 from iotledger._store import manifest, stored
+
+
+@pytest.fixture(autouse=True, scope="module")
+def one_fork_server(fake):
+    """For all sweeps, because its start takes longer than most of their runs."""
+    with SERVERS.kept():
+        yield
 
 
 def test_every_combination_is_a_point_the_last_axis_fastest(tmp_path):
@@ -169,7 +177,7 @@ def test_a_run_with_a_damaged_table_is_made_anew(quick, tmp_path, damage):
 
 
 @pytest.mark.parametrize("damage", [os.unlink, cut_short, alter])
-def test_a_damaged_file_is_named(swept_once, tmp_path, damage):
+def test_a_damaged_file_is_named(swept_once, quick, tmp_path, damage):
     out = shutil.copytree(swept_once, tmp_path / "out")
     damage(out / "operations.csv")
     with pytest.raises(manifest.ResultError, match=r"out/operations.csv: expected the [\d,]+ bytes"):
@@ -363,7 +371,8 @@ def test_one_sweep_at_a_time_writes_into_a_folder(tmp_path):
             run_sweep(tmp_path, TWO_AXES)
 
 
-def test_peak_memory_is_that_of_the_run_and_not_of_its_parent(quick, tmp_path):
+def test_peak_memory_is_that_of_the_run_and_not_of_its_parent(quick, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)  # so a new fork server starts, from this process with its ballast
     ballast = bytearray(os.urandom(1)) * 400_000_000
     out = run_sweep(tmp_path, "seed: 1\n")
     assert len(ballast) == 400_000_000
