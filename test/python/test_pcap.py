@@ -3,8 +3,10 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Recordings of every scenario, judged by Wireshark's tshark, which knows the protocols itself."""
 
+import struct
 import subprocess
 from collections import Counter
+from itertools import pairwise
 from pathlib import Path
 from xml.etree import ElementTree
 
@@ -19,7 +21,7 @@ SCENARIOS = [path for path in ALL if path not in LEDGERS]
 LEDGER_TABLES = ("transactions.csv", "blocks.csv", "caliper.csv", "events.csv", "resources.csv")
 TABLES = ("operations.csv", "events.csv", "resources.csv")
 
-# A scenario in small. Each value of an axis of its sweep that these leave is tried once.
+# A scenario in small. The axes of its sweep that these leave are tried one at a time.
 SMALL = {"keyVerification.devices": 4, "keyVerification.rounds": 2,
          "keyVerification.payload": "20KB"}
 OWN_SMALL = {"battery-life": {"network.fidelity": "packet", "traffic.publishers.count": 2, "traffic.duration": "2min",
@@ -28,8 +30,13 @@ OWN_SMALL = {"battery-life": {"network.fidelity": "packet", "traffic.publishers.
                                "mqtt.acl": [], "mqtt.users": [{"name": "all", "password": "secret", "nodes": "*"}]},
              "broker-rate-limit": {"network.fidelity": "packet", "traffic.publishers.count": 3},
              "broker-stop": {"network.fidelity": "packet"},
-             "broker-crash": {"network.fidelity": "packet", "traffic.publishers.count": 5},
-             "broker-restart": {"network.fidelity": "packet", "traffic.publishers.count": 3},
+             "broker-crash": {"network.fidelity": "packet", "traffic.publishers.count": 3,
+                              "traffic.publishers.interval": "20s", "traffic.duration": "11min"},
+             "caliper": {"workload.maxTxNumber": 20, "workload.maxTxDuration": "2s"},
+             "one-network": {"workload.maxTxNumber": 20},
+             "telemetry": {"traffic.publishers.count": 4, "traffic.duration": "5min"},
+             "broker-restart": {"network.fidelity": "packet", "traffic.publishers.count": 3,
+                                "traffic.duration": "3min"},
              "cold-chain": {"network.fidelity": "packet", "devices.*.count": 1, "devices.duration": "1min",
                             "devices.*.keys": False, "devices.de.parameters.anchor_every": 1,
                             "network.topology.sites[Poland].nodes": "*"},
@@ -38,7 +45,10 @@ OWN_SMALL = {"battery-life": {"network.fidelity": "packet", "traffic.publishers.
                                   "network.topology.sites[Poland].nodes": "*"},
              "crystal-ball": {"platform.duration": "20s", "platform.applications.count": 3},
              "million-devices": {"network.fidelity": "packet"},
-             "mtp-tamper": {"keyVerification.rounds": 1},
+             "mtp-tamper": {"keyVerification.rounds": 1, "crypto.rsaBits": 1024},  # real keys take long to make
+             "sscp-tamper": {"crypto.rsaBits": 1024},
+             "sscp-topics": {"crypto.rsaBits": 1024, "crypto.topicRsaBits": 1024},
+             "verification-broker": {"keyVerification.verification.type": "digest"},  # it includes the strategies
              "sscp-devices": {"keyVerification.topics.subscribersPerTopic": 2},
              "lossy-links": {"keyVerification.topics.subscribersPerTopic": 4},
              "wifi-storm": {"traffic.publishers.count": 3},
@@ -52,7 +62,9 @@ OWN_SMALL = {"battery-life": {"network.fidelity": "packet", "traffic.publishers.
                                "network.link.psm": False, "mqtt.keepAlive": "1min"},
              "parrot": {"platform.duration": "20s"},
              "post-quantum": {"traffic.publishers.count": 2, "faults": []},
-             "platform": {"platform.duration": "20s"},
+             "platform": {"platform.duration": "20s", "platform.providers[*].count": 1,
+                          "platform.applications[*].count": 2},
+             "queue-failover": {"platform.duration": "50s", "platform.applications.payload": "1KB"},
              "platform-data": {"platform.duration": "10s"},
              "platform-gateway": {"platform.duration": "20s", "platform.applications.count": 3},
              "platform-secured": {"platform.duration": "1min", "platform.applications.count": 2},
@@ -63,11 +75,21 @@ OWN_SMALL = {"battery-life": {"network.fidelity": "packet", "traffic.publishers.
              "platform-life": {"platform.duration": "20s"},
              "platform-scale": {"platform.duration": "20s", "platform.providers.count": 3}}
 
+# Axes that change only when the broker's packets travel, or what travels elsewhere.
+SAME_PACKETS = ("fabric.", "storage.", "workload.", "hosts.", "platform.applications.", "network.link.delay",
+                "network.trunk.delay", "mqtt.passwordCost", "mqtt.reconnectJitter")
+
 # An operation of each chaincode that needs no other before it.
 LEDGER_OPERATIONS = {"asset-transfer-basic": "CreateAsset", "key-value": "Put",
                      "iot-service-platform": "registerDevice"}
+# Without their workloads and faults, the other ledgers are networks like these.
+UNLIKE_LEDGERS = ("bft-faults", "fabric-private-data", "fabric-quickstart", "fabric-testbed")
 
 WARNING, ERROR = 0x600000, 0x800000  # Wireshark's severities, epan/proto.h
+
+FILE_HEADER, FRAME_HEADER = 24, 16  # [B] in a pcap file
+PPP_IPV4 = b"\x00\x21"
+ADDRESSES = FRAME_HEADER + len(PPP_IPV4) + 12  # [B] before the source and destination of a frame
 
 BETWEEN = "\x1f"  # values of one field: ASCII's unit separator
 
@@ -89,40 +111,62 @@ def tshark(path, *fields, filter="", options=()):
             for line in done.stdout.splitlines()]
 
 
-def judge(path, checksums=True, explained=(), options=()):
+def judge(path, checksums=True, explained=(), options=(), counted="mqtt.msgtype"):
     """What tshark finds malformed or wrong, or warns of without an explanation, by frame; and the
-    number of MQTT packets by type."""
+    values of a field, by frame."""
     options = [*options, *(f"-o{protocol}.check_checksum:{str(checksums).upper()}"
                            for protocol in ("ip", "tcp"))]
     rows = tshark(path, "frame.number", "_ws.malformed", "_ws.expert.severity",
-                  "_ws.expert.message", "mqtt.msgtype", options=options,
-                  filter=f"mqtt || _ws.malformed || _ws.expert.severity >= {WARNING}")
-    found = []
-    types = Counter()
-    for (frame,), malformed, severities, messages, kinds in rows:
-        types.update(map(int, kinds))
-        found += [(frame, text) for text in malformed]
-        found += [(frame, text) for severity, text in zip(severities, messages, strict=True)
+                  "_ws.expert.message", counted, options=options,
+                  filter=f"{counted} || _ws.malformed || _ws.expert.severity >= {WARNING}")
+    found, seen = [], []
+    for (frame,), malformed, severities, messages, values in rows:
+        seen += [(int(frame), value) for value in values]
+        found += [(int(frame), text) for text in malformed]
+        found += [(int(frame), "error: " * (int(severity) >= ERROR) + text)
+                  for severity, text in zip(severities, messages, strict=True)
                   if int(severity) >= WARNING and not (
                       int(severity) < ERROR and text.startswith(tuple(explained)))]
-    return found, types
+    return found, seen
 
 
-def complaints(path, checksums=True, explained=()):
-    """The first of what `judge` says."""
-    return judge(path, checksums, explained)[0]
+def judge_each(paths, folder, checksums=True):
+    """What `judge` says of each recording, in one start of tshark, which takes longer than reading them.
+
+    They are joined in a file of the folder, each with addresses of its own to keep their connections apart. These
+    differ by a multiple of 65,535, so a checksum stays as right or wrong as it was (RFC 1071).
+    """
+    joined, ends = bytearray(paths[0].read_bytes()[:FILE_HEADER]), [0]
+    for number, path in enumerate(paths):
+        data, at, frames = bytearray(path.read_bytes()), FILE_HEADER, 0
+        assert data[:at] == joined[:at]
+        while at < len(data):
+            size, protocol = struct.unpack_from("=8xI4x2s", data, at)
+            assert protocol == PPP_IPV4
+            addresses = struct.unpack_from("!II", data, at + ADDRESSES)
+            struct.pack_into("!II", data, at + ADDRESSES, *(own + 256 * 65535 * number for own in addresses))
+            at, frames = at + FRAME_HEADER + size, frames + 1
+        joined += data[FILE_HEADER:]
+        ends.append(ends[-1] + frames)
+    (folder / "joined.pcap").write_bytes(joined)
+    said = judge(folder / "joined.pcap", checksums)
+    return [[[(frame - begin, text) for frame, text in rows if begin < frame <= end] for rows in said]
+            for begin, end in pairwise(ends)]
 
 
 def small_points(path):
-    """A scenario in small: at the first value of each axis, and at each other value of one that can affect MQTT."""
+    """A scenario in small: at the first value of each axis, and at the others of one that can affect MQTT.
+
+    Of numbers, these are only the last.
+    """
     scenario = il.Scenario.load(path)
     own = OWN_SMALL.get(path.stem, {})
     for key, value in {**own, **SMALL, **own}.items():  # first: few devices need few subscribers
         scenario.set(key, value)
     axes = scenario.axes
     first = {key: values[0] for key, values in axes.items()}
-    points = [first, *({**first, key: value} for key, values in axes.items()
-                       for value in values[1:] if not key.startswith(("fabric.", "storage.", "workload.")))]
+    points = [first, *({**first, key: value} for key, values in axes.items() if not key.startswith(SAME_PACKETS)
+                       for value in values[1:] if isinstance(value, (str, list)) or value == values[-1])]
     return [scenario.at_point(point) for point in points]
 
 
@@ -151,24 +195,25 @@ def recorded(tmp_path_factory):
 @pytest.mark.parametrize("path", SCENARIOS, ids=lambda path: path.stem)
 @pytest.mark.long
 def test_a_recording_of_every_scenario_has_nothing_malformed(path, tmp_path):
-    for number, scenario in enumerate(small_points(path)):
-        result = il.run(scenario, out=tmp_path / str(number), pcap="broker")
+    scenarios = small_points(path)
+    results = [il.run(scenario, out=tmp_path / str(number), pcap="broker") for number, scenario in enumerate(scenarios)]
+
+    judged = judge_each([result.pcap[0] for result in results], tmp_path)
+    for scenario, result, (found, seen) in zip(scenarios, results, judged, strict=True):
         explained = OF_LOSS if retransmits(scenario) else OF_PACE
-        found, types = judge(*result.pcap, explained=explained + OF_CRASH * any(result.events["event"] == "crash"))
-        assert not found, scenario.to_yaml()
+        explained += OF_CRASH * any(result.events["event"] == "crash")
+        assert not [(frame, text) for frame, text in found if not text.startswith(explained)], scenario.to_yaml()
         if scenario.get("network.transport") != "tls":  # which tshark cannot read
-            devices = scenario.get("keyVerification.devices")
+            devices, types = scenario.get("keyVerification.devices"), Counter(int(kind) for _, kind in seen)
             assert types[1] == types[2] >= devices  # CONNECT, CONNACK
             assert types[8] == types[9] >= devices  # SUBSCRIBE, SUBACK
             assert types[3] > 0 and 0 not in types  # PUBLISH; 0 is none
 
-        if number == 0:
-            plain = il.run(scenario, out=tmp_path / "plain")
-            assert not plain.pcap
-            assert same_rows(result, plain)
+    plain = il.run(scenarios[0], out=tmp_path / "plain")
+    assert not plain.pcap
+    assert same_rows(results[0], plain)
 
-    check_shipped(map(il.Result, sorted(tmp_path.glob("[0-9]*"))),
-                  lacking=["reconnect.last"] * (path.stem == "post-quantum"))  # it has no fault here
+    check_shipped(results, lacking=["reconnect.last"] * (path.stem == "post-quantum"))  # it has no fault here
 
 
 # On TCP alone: what TLS carries, tshark cannot read.
@@ -185,24 +230,23 @@ def test_a_recording_of_every_ledger_has_nothing_malformed(path, tmp_path):
     result = il.run(scenario, out=tmp_path / "recorded", pcap=gateway)
     options = [argument for port in (7050, 7051) for argument in ("-d", f"tcp.port=={port},http2")]
     options += ["--disable-protocol", "protobuf"]  # it knows none of these messages
-    found, _ = judge(*result.pcap, explained=OF_PACE, options=options)
+    found, seen = judge(*result.pcap, explained=OF_PACE, options=options, counted="http2.headers.path")
     assert not found
-    paths = Counter(value for (values,) in tshark(
-        *result.pcap, "http2.headers.path", filter="http2.headers.path", options=options)
-        for value in values)
+    paths = Counter(value for _, value in seen)
     assert paths["/gateway.Gateway/Endorse"] >= 1
     assert paths["/orderer.AtomicBroadcast/Broadcast"] >= 1
     assert paths["/orderer.AtomicBroadcast/Deliver"] >= 1
 
-    plain = il.run(scenario, out=tmp_path / "plain")
-    assert not plain.pcap
-    assert same_rows(result, plain, LEDGER_TABLES)
+    if path.stem in UNLIKE_LEDGERS:
+        plain = il.run(scenario, out=tmp_path / "plain")
+        assert not plain.pcap
+        assert same_rows(result, plain, LEDGER_TABLES)
 
 
-def test_every_node_has_a_recording_of_its_link(recorded):
+def test_every_node_has_a_recording_of_its_link(recorded, tmp_path):
     assert [path.name for path in recorded.pcap] == [
         "broker.pcap", "device1.pcap", "device2.pcap", "device3.pcap", "device4.pcap"]
-    assert not any(complaints(path) for path in recorded.pcap)
+    assert all(seen and not found for found, seen in judge_each(recorded.pcap, tmp_path))
 
 
 def test_the_messages_recorded_are_those_of_the_operations(recorded):
@@ -235,9 +279,9 @@ def test_the_bytes_recorded_are_those_of_the_resources(recorded):
 def test_lost_packets_are_sent_again_and_nothing_is_malformed(tmp_path):
     scenario = quickstart().set("network.link.loss", 0.1)
     result = il.run(scenario, out=tmp_path, pcap="broker")
-    assert tshark(result.pcap[0], "frame.number", filter="tcp.analysis.retransmission")
-    assert complaints(result.pcap[0])
-    assert not complaints(result.pcap[0], explained=OF_LOSS)
+    found, repeated = judge(result.pcap[0], counted="tcp.analysis.retransmission")
+    assert repeated
+    assert found and all(text.startswith(OF_LOSS) for _, text in found)
 
 
 @pytest.mark.parametrize("old, new, checksums, said", [
@@ -245,15 +289,16 @@ def test_lost_packets_are_sent_again_and_nothing_is_malformed(tmp_path):
     (b"mtp/verify", b"mtp/verifx", True, "Bad checksum")])
 def test_a_wrong_byte_is_found(recorded, tmp_path, old, new, checksums, said):
     right = recorded.folder / "pcap" / "broker.pcap"
-    assert not complaints(right, checksums)
     data = right.read_bytes()
     assert old in data
     wrong = tmp_path / "wrong.pcap"
     wrong.write_bytes(data.replace(old, new, 1))
-    assert any(said in text for _, text in complaints(wrong, checksums))
+    (of_right, _), (of_wrong, _) = judge_each([right, wrong], tmp_path, checksums)
+    assert not of_right
+    assert any(said in text for _, text in of_wrong)
 
 
-def test_the_command_line_records_the_nodes_it_is_told(tmp_path):
+def test_the_command_line_records_the_nodes_it_is_told(quick, tmp_path):
     scenario = tmp_path / "small.yaml"
     scenario.write_text("keyVerification: {devices: 12, payload: 1KB, rounds: 1}\n",
                         encoding="utf-8")
