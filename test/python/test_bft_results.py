@@ -136,7 +136,7 @@ def test_a_pause_that_never_ended_is_no_number_in_the_answer(tmp_path):
     answer = il.sweep({**scenario, "sweep": {"faults": faults[1:]}}, out=tmp_path / "all", jobs=1).answer
     assert answer.sentences[-1] == "The longest pause in ordering never ended in any configuration."
 
-    answer = il.sweep({**scenario, "faults": [crash]}, out=tmp_path / "one", jobs=1).answer
+    answer = il.run({**scenario, "faults": [crash]}, out=tmp_path / "one").answer
     assert answer.sentences[-1] == "The longest pause in ordering never ended." and "never ended" in str(answer)
 
 

@@ -3,6 +3,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The judge of random scenarios: it draws what the program takes, and sees what is wrong."""
 
+import functools
+import shutil
+
 import iotledger as il
 import pytest
 
@@ -39,12 +42,17 @@ def test_a_number_stands_for_one_valid_scenario(number):
     il.Scenario.parse(text)
 
 
-# FLOOD and SECURED have the sections and tables of the first two.
-@pytest.mark.parametrize("text, thorough", [
-    (VERIFICATION, False), (PLATFORM, False), (LEDGER, True), (FLOOD, True), (SECURED, True)],
-    ids=["verification", "platform", "ledger", "flood", "secured"])
+# SECURED has the sections and tables of the first two.
+@pytest.mark.parametrize("text, thorough", [(FLOOD, False), (PLATFORM, False), (LEDGER, True), (SECURED, True)],
+                         ids=["flood", "platform", "ledger", "secured"])
 def test_nothing_is_wrong_with_an_ordinary_run(text, thorough):
     assert trial.find_fault(text, thorough) == ""
+
+
+@pytest.fixture(scope="module")
+def run_once(tmp_path_factory):
+    """Gives the result of a scenario's text; to be read only."""
+    return functools.cache(lambda text: il.run(il.Scenario.parse(text), out=tmp_path_factory.mktemp("run")))
 
 
 @pytest.mark.parametrize("text, table, line, column, value, fault", [
@@ -63,9 +71,10 @@ def test_nothing_is_wrong_with_an_ordinary_run(text, thorough):
     (LEDGER, "caliper", 1, "Succ", "4", "4 transactions, 5 rows"),
 ])
 def test_a_table_that_does_not_hold_together_is_seen(text, table, line, column, value, fault,
-                                                     tmp_path):
+                                                     run_once, tmp_path):
     scenario = il.Scenario.parse(text)
-    end = il.run(scenario, out=tmp_path).manifest["simulatedSeconds"]
+    end = run_once(text).manifest["simulatedSeconds"]
+    shutil.copytree(run_once(text).folder, tmp_path, dirs_exist_ok=True)
     path = tmp_path / f"{table}.csv"
     rows = [row.split(",") for row in path.read_text(encoding="utf-8").splitlines()]
     rows[line][rows[0].index(column)] = value

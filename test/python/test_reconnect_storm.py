@@ -96,8 +96,8 @@ def test_all_are_served_although_the_broker_and_clients_crash_in_the_storm(fidel
 
 def test_a_client_gives_up_a_handshake_that_has_no_answer_for_its_keep_alive():
     """As Paho, whose socket has the keep-alive as its time-out. The broker accepts only after 30 s."""
-    events = events_of(2, RSA, {"faults": [], "traffic.startSpread": "0s", "mqtt.keepAlive": "8s",
-                                "mqtt.listenBacklog": 100, "mqtt.acceptCost": "30s"})
+    events = events_of(2, {"network.transport": "tls", "faults": [], "traffic.startSpread": "0s",
+                           "mqtt.keepAlive": "8s", "mqtt.listenBacklog": 100, "mqtt.acceptCost": "30s"})
     lost = events[events["event"] == "connection-lost"]
     assert list(lost["detail"]) == ["broker: no answer in the handshake of TLS"] * 2
     assert list(lost["time_s"]) == pytest.approx([2 * DELAY + 8] * 2, abs=0.001)
@@ -122,11 +122,11 @@ def test_a_client_that_crashes_loses_its_tickets_whatever_the_key():
     assert served(storm.TICKETS) == pytest.approx(served(), abs=0.5 * SIGNATURE / 0.001)
 
 
-@pytest.mark.parametrize("four", [{"mqtt.threads": 4, "hosts.broker.cores": 4},
-                                  {"mqtt.bridgedBrokers": 4, "faults": [{**storm.RESTART, "node": "broker*"}]}])
-def test_four_threads_or_brokers_share_the_handshakes(four):
-    one, shared = (waits_of(100, RSA, {"hosts.broker.speed": 0.05}, own)[-1] - BACK for own in ({}, four))
-    assert shared == pytest.approx(one / 4, rel=0.1)
+def test_four_threads_or_brokers_share_the_handshakes():
+    threads = {"mqtt.threads": 4, "hosts.broker.cores": 4}
+    brokers = {"mqtt.bridgedBrokers": 4, "faults": [{**storm.RESTART, "node": "broker*"}]}
+    one, *shared = (waits_of(100, RSA, {"hosts.broker.speed": 0.05}, own)[-1] - BACK for own in ({}, threads, brokers))
+    assert shared == pytest.approx([one / 4] * 2, rel=0.1)
 
 
 def test_the_brokers_work_and_its_storm_are_those_of_mosquitto():
@@ -140,8 +140,9 @@ def test_the_brokers_work_and_its_storm_are_those_of_mosquitto():
 
 
 def test_every_remedy_runs_and_persistent_sessions_lose_no_reading(tmp_path):
-    table = storm.try_remedies(tmp_path, 1, {"traffic.publishers.count": 20, "traffic.publishers.interval": "10s",
-                                             "traffic.duration": "3min"}).set_index("remedy")
+    small = {"traffic.publishers.count": 20, "traffic.publishers.interval": "10s", "traffic.duration": "3min",
+             "network.tls.certificate": "ecdsa-p256"}  # RSA's keys take longer to make than the run
+    table = storm.try_remedies(tmp_path, 1, small).set_index("remedy")
     assert list(table.index) == list(storm.REMEDIES) and "never" not in table.to_numpy()
     assert table["readings lost"]["persistent sessions"] == "0"
     assert int(table["readings lost"]["none"]) == pytest.approx(20 * 31 / 10, abs=5)  # They are back after 31 s.

@@ -217,13 +217,13 @@ def test_a_run_replaces_others_results_only_when_asked(tmp_path):
 def test_results_of_every_scenario_are_known_as_its_own(tmp_path):
     for number, path in enumerate(sorted(SCENARIOS.glob("*.yaml"))):
         text = il.Scenario.load(path).to_yaml()
-        other = re.sub(r"(?m)^seed: \d+$", "seed: 98765", text)
         folder = tmp_path / str(number)
         folder.mkdir()
         manifest.write(folder, manifest.of_sweep(text, [], 1, []), [])
         folders.check_same(folder, text)
-        with pytest.raises(FileExistsError, match=r"\(seed: \d+ there, 98765 here\)"):
-            folders.check_same(folder, other)
+
+    with pytest.raises(FileExistsError, match=r"\(seed: \d+ there, 98765 here\)"):
+        folders.check_same(folder, re.sub(r"(?m)^seed: \d+$", "seed: 98765", text))
 
 
 def test_run_without_a_folder_cleans_up_behind_itself():

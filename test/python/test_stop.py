@@ -146,8 +146,8 @@ def test_a_stopped_reader_is_replaced_at_the_next_heartbeat_and_a_crashed_one_af
     assert "; 0 more than once" in events(stopped, "records-read")["detail"].item()
 
 
-def test_the_shipped_scenario_gains_by_a_stop_only_in_the_queue(tmp_path):
-    result = il.sweep(il.Scenario.load(SHIPPED), out=tmp_path)
+def test_the_shipped_scenario_gains_by_a_stop_only_in_the_queue(quick, tmp_path):
+    result = il.sweep(il.Scenario.load(SHIPPED), out=tmp_path, jobs=1)
 
     crashed_queue, stopped_queue, crashed_leader, stopped_leader = result.requests.groupby("point")["latency_s"].max()
     assert crashed_queue > 7 - 2  # fenced after 7 to 9 s; each application sends every 2 s

@@ -303,7 +303,7 @@ def test_perfetto_reads_each_span_to_the_nanosecond(requests, tmp_path):
 
 
 @pytest.mark.parametrize("make", [il.run, il.sweep])
-def test_a_new_result_removes_the_traces_of_the_old_one_but_not_the_users_files(tmp_path, make):
+def test_a_new_result_removes_the_traces_of_the_old_one_but_not_the_users_files(quick, tmp_path, make):
     more = {"jobs": 1} if make is il.sweep else {}
     make(telemetry("message"), out=tmp_path, **more)
     traces = tmp_path / "traces"
@@ -333,7 +333,7 @@ def test_the_report_has_the_command_for_the_slowest_rows_of_each_table(study, re
     check_commands_of_report(requests, ["requests"])
 
 
-def test_the_commands_of_the_report_count_unfinished_messages(tmp_path):
+def test_the_commands_of_the_report_count_unfinished_messages(quick, tmp_path):
     (tmp_path / "endless.py").write_text(
         "async def meter(node):\n    while True:\n        await node.publish('t', size=50, qos=1)\n", encoding="utf-8")
     (tmp_path / "plant.yaml").write_text(yaml.safe_dump({
