@@ -328,7 +328,7 @@ def test_reconnects_have_a_row_for_each_role():
     assert means["reconnect.publisher.wait"] - means["reconnect.subscriber.wait"] == pytest.approx(0.5, abs=0.01)
 
 
-def test_a_kept_run_without_a_balance_hides_no_loss(tmp_path):
+def test_a_kept_run_without_a_balance_hides_no_loss(quick, tmp_path):
     (tmp_path / "parts.py").write_text(PARTS)
     (tmp_path / "plant.yaml").write_text(
         FULL_QUEUE.replace("faults: [", "faults: [{ type: crash, node: publisher1, at: 5s }, ")

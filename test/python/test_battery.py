@@ -291,7 +291,8 @@ def test_find_says_when_the_idle_power_alone_is_too_much(quick, sensors):
 
 
 def test_find_gives_the_shortest_keep_alive(quick, sensors):
-    limit = il.find(sensors({"mqtt.keepAlive": "20s"}), "keepAlive", f"battery life > {life(40):.0f} days")
+    limit = il.find(sensors({"mqtt.keepAlive": "45s", "traffic.duration": "600s"}), "keepAlive",
+                    f"battery life > {life(40):.0f} days")
 
     assert limit.beyond < 50 <= limit.value <= 52.5  # below half the interval, there are two pings in each
 

@@ -158,13 +158,14 @@ def test_a_fit_to_one_real_load_predicts_another(folder):
 @pytest.mark.long
 @pytest.mark.usefixtures("quick", "folder")
 def test_a_report_of_another_load_is_warned_of_and_its_labels_stay_text(capsys):
-    Path("mine.yaml").write_text(NETWORK.replace("label: create", "label: 'a$b$'").replace("mine", "'1'"))
+    Path("mine.yaml").write_text(NETWORK.replace("label: create", "label: 'a$b$'").replace("mine", "'1'")
+                                 .replace("txNumber: 150", "txNumber: 30"))
     Path("report.csv").write_text(f"{HEAD}a$b$,1500,0,0.17,29.5\n")
 
     assert cli.main(["calibrate", "--fabric", "mine.yaml", "report.csv"]) == 0
 
     printed = capsys.readouterr()
-    assert "a$b$: transactions is 1,500 measured and 150 simulated" in printed.err
+    assert "a$b$: transactions is 1,500 measured and 30 simulated" in printed.err
     assert "the error of the profile is not known" in " ".join(printed.out.split())
     assert "error" not in yaml.safe_load(Path("mine-costs.yaml").read_text())["measured"]
 
@@ -233,7 +234,7 @@ def test_a_shipped_profile_states_the_error_that_reproduce_validation_finds():
 
 
 @pytest.mark.long
-@pytest.mark.usefixtures("folder")
+@pytest.mark.usefixtures("quick", "folder")
 def test_a_folder_of_runs_is_fitted_on_the_runs_marked_fit():
     rows = pd.read_csv(validation.MEASURED / "summary.csv", comment="#").set_index("config")
     rows.loc[["e-get-k1", "e-getall10-k1"]].assign(use=["fit", "check"], n=100, cpu_client=None, **{

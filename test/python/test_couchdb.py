@@ -4,10 +4,9 @@
 """What CouchDB costs, held to the measured runs and to its attributes, and how a scenario names it and its indexes."""
 
 import json
-import subprocess
-import sys
 from pathlib import Path
 
+import in_process
 import iotledger as il
 import pytest
 from iotledger import cli
@@ -229,7 +228,6 @@ def test_an_index_file_that_has_no_effect_gets_a_warning(tmp_path, name, fields,
     path.write_text(json.dumps({"index": {"fields": fields}}))
     (tmp_path / "s.yaml").write_text(json.dumps({**scenario(chaincode="."), "workload": workload("Get", "a")}))
 
-    done = subprocess.run([sys.executable, "-m", "iotledger", "check", tmp_path / "s.yaml"], capture_output=True,
-                          text=True)
+    printed, warned, code = in_process.call("check", tmp_path / "s.yaml", cwd=tmp_path)
 
-    assert done.returncode == 0 and said in " ".join((done.stdout + done.stderr).split())
+    assert code == 0 and said in " ".join((printed + warned).split())

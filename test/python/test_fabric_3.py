@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The simulator compared with a real Fabric 3.1.4: a quick part of `reproduce validation`."""
 
-import functools
 import io
+import shutil
 
 import iotledger as il
 import pytest
@@ -14,19 +14,19 @@ from iotledger.reproduce import fabric_3, fabric_3_faults, fabric_3_runs
 HEADER = "run,ordering,orderers,BatchTimeout,MaxMessageCount,load,in_flight,n,tx_per_block\n"
 
 
-@functools.cache
-def shipped():
-    return fabric_3_runs.read_experiments()
-
-
 def compare(out, *names):
-    experiments = [own for own in shipped() if own.name in names]
+    """Reads only the rows of these experiments, as reading checks the scenario of each row."""
+    summary = shutil.copytree(fabric_3_runs.MEASURED, out / "measured") / "summary.csv"
+    header, *rows = (line for line in summary.read_text(encoding="utf-8").splitlines() if not line.startswith("#"))
+    rows = [row for row in rows if fabric_3_runs.REPEAT.sub("", row.partition(",")[0]) in names]
+    summary.write_text("\n".join([header, *rows]), encoding="utf-8")
+    experiments = fabric_3_runs.read_experiments(summary.parent)
     assert len(experiments) == len(names)
     return {(row.source, row.item): row for row in fabric_3.compare(experiments, out, 1, repetitions=1)}
 
 
 def test_repeats_of_a_run_have_the_same_settings():
-    experiments = {own.name: own for own in shipped()}
+    experiments = {own.name: own for own in fabric_3_runs.read_experiments()}
 
     assert [run["run"] for run in experiments["raft4-k100"].runs] == ["raft4-k100", "raft4-r2-k100"]
     assert len(experiments["alt-bft4-full10"].runs) == 4

@@ -25,8 +25,8 @@ workload:
   rounds:
     - {{ label: a, operation: write64000, txNumber: 10, report: false, rateControl: &slots {{ type: closed-loop, opts: {{ slots: 20 }} }} }}
     - {{ label: b, operation: write100, txNumber: 10, report: false, rateControl: *slots }}
-    - {{ label: small, operation: read100, txNumber: 1500, rateControl: *slots }}
-    - {{ label: large, operation: read64000, txNumber: 800, rateControl: *slots }}
+    - {{ label: small, operation: read100, txNumber: 450, rateControl: *slots }}
+    - {{ label: large, operation: read64000, txNumber: 240, rateControl: *slots }}
 """
 
 

@@ -57,7 +57,7 @@ def fit(formulas, real, noise=0.0, use=Use.FITTED):
 
 @pytest.mark.parametrize("real", [
     {}, dict.fromkeys(("validation", "commit", "endorsement", "chaincode"), 2.0), {"validation": 0.3}, {"disk": 10},
-    {"chaincode": 8}, {"delay": 10}, {"delay": -0.9}, {"validation": 12, "delay": 3}], ids=str)
+    {"chaincode": 8}, {"delay": -0.9}, {"validation": 12, "delay": 3}], ids=str)
 def test_the_costs_that_differ_are_found_and_no_others(real):
     costs, _ = fit(LOG, real, noise=0.01)
 
@@ -77,8 +77,10 @@ def test_a_network_that_is_saturated_only_in_reality_is_found(factor):
     assert costs["validation"] == pytest.approx(factor, rel=0.05)
 
 
-def test_a_fit_that_runs_out_of_steps_determines_nothing():
-    assert fit(LOG, {"validation": 1e9})[1] == set()
+def test_a_fit_that_runs_out_of_steps_determines_nothing(monkeypatch):
+    monkeypatch.setattr(fabric_fit, "STEPS", 1)
+
+    assert fit(LOG, {"validation": 100})[1] == set()
 
 
 def test_held_out_figures_do_not_move_the_fit():

@@ -13,20 +13,19 @@ RATE, LOSS = "network.links[0].rate", "loss < 1%"
 NEEDED = 10 * 8 * (1024 + 70)  # [bit/s] for ten messages of 1 KB in a second, with their headers
 
 
-async def sensor(node, gap=0.1, count=10**6, qos=0):
-    await node.sleep(2)
-    for _ in range(count):
-        node.publish("r", 1, qos=qos, size=1024)
-        await node.sleep(gap)
-
-
-async def reader(node):
-    await node.subscribe("r")
-    while await node.receive():
-        pass
-
-
 def devices(slow="reader1", **parameters):
+    """The programs are local, so they travel whole to each run, which would otherwise import this module."""
+    async def sensor(node, gap=0.1, count=10**6, qos=0):
+        await node.sleep(2)
+        for _ in range(count):
+            node.publish("r", 1, qos=qos, size=1024)
+            await node.sleep(gap)
+
+    async def reader(node):
+        await node.subscribe("r")
+        while await node.receive():
+            pass
+
     return {"network": {"fidelity": "message", "links": [{"nodes": slow, "rate": "8kbps"}]},
             "devices": {"duration": "30s", "sensor": {"program": sensor, "parameters": {"gap": 0.1, **parameters}},
                         **({"reader": {"program": reader}} if slow == "reader1" else {})}}
@@ -122,18 +121,17 @@ def test_a_queue_that_overflows_gets_no_estimate(quick):
     assert limit.value and "overflows" in limit.cause and limit.raised is None, limit
 
 
-async def late_burst(node):
-    await node.sleep(1)
-    for _ in range(300):
-        node.publish("r", 1)
-        await node.sleep(0.06)
-    for _ in range(1000):
-        node.publish("r", 1, size=1024)
-    await node.sleep(100)
-
-
 def test_a_message_in_flight_is_at_least_as_late_as_it_is_old(quick):
     """At 8 kbps, three quarters of all messages have been on their way for 11 s when the run ends."""
+    async def late_burst(node):
+        await node.sleep(1)
+        for _ in range(300):
+            node.publish("r", 1)
+            await node.sleep(0.06)
+        for _ in range(1000):
+            node.publish("r", 1, size=1024)
+        await node.sleep(100)
+
     scenario = devices()
     scenario["devices"]["sensor"] = {"program": late_burst}
 
@@ -145,7 +143,8 @@ def test_a_message_in_flight_is_at_least_as_late_as_it_is_old(quick):
 def test_the_loss_of_an_entry_counts_if_only_a_program_subscribes(quick):
     traffic = {**ALARMS["traffic"], "subscribers": {"topics": ["telemetry/#"]}}
     traffic["publishers"] = [traffic["publishers"][0], {**traffic["publishers"][1], "topic": "r"}]
-    scenario = {**ALARMS, "traffic": traffic, "devices": {"duration": "25s", "reader": {"program": reader}}}
+    reader = devices()["devices"]["reader"]
+    scenario = {**ALARMS, "traffic": traffic, "devices": {"duration": "25s", "reader": reader}}
 
     limit = il.find(scenario, "traffic.publishers[1].payload", LOSS, start="2KB", tries=1)
 

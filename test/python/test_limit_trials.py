@@ -89,9 +89,9 @@ def test_a_tail_of_two_in_a_thousand_breaks_a_condition_on_one_in_a_thousand():
 def test_the_search_goes_on_where_packets_refute_the_message_level():
     """A radio that receives sends TCP's acknowledgements, which take none of its duty cycle at message level."""
     scenario = {"network.links": [{"nodes": ["subscriber1"], "rate": "1Mbps", "duty": 0.01}],
-                "traffic": {"duration": "30s", "publishers": {"count": 10, "payload": "1KB", "interval": "1s"}}}
+                "traffic": {"duration": "15s", "publishers": {"count": 10, "payload": "1KB", "interval": "1s"}}}
 
-    limit = il.find(scenario, COUNT, "p95 latency < 1s")
+    limit = il.find(scenario, COUNT, "p95 latency < 1s", start=125)
 
     def late(count):
         return il.run({**scenario, COUNT: count}).telemetry["latency_s"].fillna(99).quantile(0.95)

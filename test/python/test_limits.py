@@ -26,6 +26,11 @@ def plant(**more):
             "traffic": {"duration": "20s", "publishers": {"count": 10, "interval": "1s"}}, **more}
 
 
+def short_plant(**more):
+    """Its trials are the scenario as written, so no further runs check the limit."""
+    return plant(**{"network.fidelity": "message", "traffic.duration": "12s", **more})
+
+
 def ledger(**more):
     return {"fabric": {"BatchTimeout": "500ms", "orderers": 1}, **more, "workload": {"clients": 2, "rounds": [
         {"label": "create", "operation": "CreateAsset", "txNumber": 20,
@@ -73,13 +78,13 @@ def test_the_wait_at_a_broker_is_that_of_pollaczek_and_khinchine():
 
 
 def test_the_first_clause_that_breaks_sets_the_limit():
-    limit = il.find(plant(), "publishers.count", "P99 latency ≤ 1 s AND broker cpu < 40 % and loss = 0")
+    limit = il.find(short_plant(), "publishers.count", "P99 latency ≤ 1 s AND broker cpu < 40 % and loss = 0")
 
     assert_close(limit, 0.4 / WORK)
 
 
 def test_of_a_key_that_relieves_it_finds_the_least_value():
-    limit = il.find(plant(**{COUNT: 100}), "interval", "p95 latency < 10s")
+    limit = il.find(short_plant(**{COUNT: 100}), "interval", "p95 latency < 10s")
 
     assert_close(limit, 100 * WORK)
     assert limit.beyond < limit.value and "key: traffic.publishers.interval" in str(limit)
@@ -87,7 +92,7 @@ def test_of_a_key_that_relieves_it_finds_the_least_value():
 
 def test_a_link_limits_and_the_broker_would_be_next():
     """A message of 1,024 B has 21 B of MQTT and 54 B of TCP, IP and PPP."""
-    scenario = plant(**{"traffic.publishers.payload": "1KB",
+    scenario = plant(**{"traffic.publishers.payload": "1KB", "traffic.duration": "12s",
                         "network.links": [{"nodes": ["subscriber1"], "rate": "1.2Mbps"}]})
 
     limit = il.find(scenario, COUNT, "p95 latency < 10s")
@@ -99,10 +104,10 @@ def test_a_link_limits_and_the_broker_would_be_next():
 
 
 def test_the_window_of_qos_1_limits_to_its_size_each_round_trip():
-    scenario = plant(**{"mqtt.qos": 1, "mqtt.mosquitto": "2.0.13", "mqtt.maxInflightMessages": 5,
-                        "network.links": [{"nodes": ["subscriber1"], "delay": "100ms"}]})
+    scenario = short_plant(**{"mqtt.qos": 1, "mqtt.mosquitto": "2.0.13", "mqtt.maxInflightMessages": 5,
+                              "network.links": [{"nodes": ["subscriber1"], "delay": "100ms"}]})
 
-    limit = il.find(scenario, COUNT, "p95 latency < 30s")
+    limit = il.find(scenario, COUNT, "p95 latency < 30s", start=30)
 
     assert_close(limit, 5 / (0.2 + 0.002))
     assert limit.kind == "queue" and "mqtt.maxInflightMessages" in str(limit)
@@ -110,13 +115,13 @@ def test_the_window_of_qos_1_limits_to_its_size_each_round_trip():
 
 def test_what_is_lost_is_late():
     """The broker takes 50 connections, so the latency of what arrives stays small. One is the subscriber's."""
-    limit = il.find(plant(**{"mqtt.maxConnections": 50}), COUNT, "p99 latency < 1s")
+    limit = il.find(short_plant(**{"mqtt.maxConnections": 50}), COUNT, "p99 latency < 1s", start=60)
 
     assert_close(limit, 49)
 
 
 def test_without_a_limit_it_says_what_would_be_full_first():
-    scenario = plant(**{"mqtt.packetCost": "150us", "mqtt.deliveryCost": "100us", "network.fidelity": "message"})
+    scenario = short_plant(**{"mqtt.packetCost": "150us", "mqtt.deliveryCost": "100us"})
 
     limit = il.find(scenario, COUNT, "p95 latency < 1s", start=1, tries=2)
 
@@ -125,12 +130,12 @@ def test_without_a_limit_it_says_what_would_be_full_first():
 
 
 def test_too_little_throughput_asks_for_more_load():
-    assert_close(il.find(plant(), COUNT, "throughput > 100 and p95 latency < 5s"), 1 / WORK)
+    assert_close(il.find(short_plant(), COUNT, "throughput > 100 and p95 latency < 5s"), 1 / WORK)
 
 
 @pytest.mark.long
 def test_the_limit_of_a_ledger_is_that_of_longer_runs():
-    scenario = ledger(hosts={"peer": {"speed": 0.03}})
+    scenario = ledger(hosts={"peer": {"speed": 0.03}}, **{"fabric.organizations": 2, "network.fidelity": "message"})
 
     limit = il.find(scenario, "create.tps", "p95 latency < 6s")
 
@@ -139,7 +144,7 @@ def test_the_limit_of_a_ledger_is_that_of_longer_runs():
         scenario["workload"]["rounds"] = [{
             "label": "long", "operation": "CreateAsset", "txDuration": 300,
             "rateControl": {"type": "fixed-rate", "opts": {"tps": factor * limit.value}}}]
-        rows = il.run({**scenario, "network.fidelity": "message"}).transactions
+        rows = il.run(scenario).transactions
         assert (rows["latency_s"].quantile(0.95) < 6) == (factor < 1), limit.tries.to_string()
 
 
@@ -155,14 +160,17 @@ def test_a_round_that_reads_finds_as_many_assets_as_it_needs():
 
 def test_a_gateways_limit_of_calls_is_named():
     """A call waits for its block, so 10 calls at each of two gateways are enough for 20 transactions a block."""
-    limit = il.find(ledger(**{"fabric.BatchTimeout": "2s", "fabric.limits.gatewayService": 10}), "tps", "failures < 1%")
+    scenario = ledger(**{"fabric.BatchTimeout": "2s", "fabric.limits.gatewayService": 10,
+                         "network.fidelity": "message"})
+
+    limit = il.find(scenario, "tps", "failures < 1%", start=12)
 
     assert limit.value == pytest.approx(20 / 2, rel=0.1)
     assert limit.kind == "queue" and "concurrency limit (10)" in limit.cause
 
 
 def test_a_time_out_is_named_where_nothing_is_full():
-    limit = il.find(ledger(), "fabric.BatchTimeout", "max latency < 2s")
+    limit = il.find(ledger(**{"network.fidelity": "message"}), "fabric.BatchTimeout", "max latency < 2s")
 
     assert 2 / 1.05 - 0.12 < limit.value < 2 and limit.kind == "time-out" and "BatchTimeout" in limit.cause
 

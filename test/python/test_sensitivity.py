@@ -69,7 +69,7 @@ def test_a_latency_made_of_a_link_delay_is_linear_in_it_and_equals_that_of_a_sep
     assert len(runs) == 12 and runs == {path: path.stat().st_mtime_ns for path in runs}
 
 
-def test_a_lone_transaction_waits_for_the_whole_batch_timeout():
+def test_a_lone_transaction_waits_for_the_whole_batch_timeout(quick):
     ledger = {"network": {"fidelity": "message"}, "crypto": {"execution": "real"},
               "fabric": {"organizations": 1, "orderers": 1, "BatchTimeout": "2s"},
               "workload": {"clients": 1, "rounds": [{"label": "a$b$", "operation": "CreateAsset", "txNumber": 1,
@@ -86,7 +86,7 @@ def test_a_lone_transaction_waits_for_the_whole_batch_timeout():
     assert "crypto.execution=modelled" in study.text and "trust:" in study.text
 
 
-def test_the_battery_life_of_a_listening_radio_follows_the_power_in_its_profile():
+def test_the_battery_life_of_a_listening_radio_follows_the_power_in_its_profile(quick):
     """wifi.yaml has 231 mW for the radio, and esp32.yaml 99 mW for the idle chip."""
     sensors = {**SENSORS, "answer": ["mean battery life"], "network": {"fidelity": "message", "link": "wifi"},
                "hosts": {"publisher": {"profile": "esp32", "battery": "2400mAh"}}}
@@ -100,7 +100,7 @@ def test_the_battery_life_of_a_listening_radio_follows_the_power_in_its_profile(
     assert not study.measure and not study.need_not_measure  # one run tells nothing from chance
 
 
-def test_a_variant_that_fails_or_loses_everything_does_not_end_the_study():
+def test_a_variant_that_fails_or_loses_everything_does_not_end_the_study(quick):
     async def sensor(node: il.Node, size: int) -> None:
         await node.publish("t", size=100 // size, qos=1)
 

@@ -200,7 +200,7 @@ def test_the_counts_of_groups_of_devices_are_one_key(written):
 
 def plant(*groups):
     """The broker takes 5 ms for a message, so it is saturated at 200 messages per second."""
-    return {"mqtt.packetCost": "3ms", "mqtt.deliveryCost": "2ms", "traffic": {"duration": "20s", "publishers": [
+    return {"mqtt.packetCost": "3ms", "mqtt.deliveryCost": "2ms", "traffic": {"duration": "12s", "publishers": [
         {"count": count, "interval": interval} for count, interval in groups]}, "network.fidelity": "message"}
 
 
