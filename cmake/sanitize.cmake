@@ -4,10 +4,10 @@
 
 # CMAKE_BUILD_TYPE=Sanitize, with clang: AddressSanitizer, UndefinedBehaviorSanitizer, LeakSanitizer,
 # our assertions (ns-3's installed libraries have none) and logs, and what libFuzzer needs to see its way.
-# As compiling is what takes the time, one build serves the fuzzers and the tests, and checks are left out
-# whose faults AddressSanitizer finds, too.
+# As compiling is what takes the time, one build serves the fuzzers and the tests, there are no line tables
+# (CXXFLAGS=-g1 adds them), and checks are left out whose faults AddressSanitizer finds, too.
 set(CMAKE_CXX_FLAGS_SANITIZE
-    "-O1 -g1 -fno-omit-frame-pointer -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize=null,object-size,vptr -fno-sanitize-recover=all -DNS3_ASSERT_ENABLE -DNS3_LOG_ENABLE"
+    "-O1 -fno-omit-frame-pointer -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize=null,object-size,vptr -fno-sanitize-recover=all -DNS3_ASSERT_ENABLE -DNS3_LOG_ENABLE"
 )
 
 # Functions of the standard library and of protobuf are most of the code. The fuzzers need not explore them, and two
@@ -27,6 +27,7 @@ add_compile_options(
 if(CMAKE_CXX_COMPILER_VERSION VERSION_LESS 15) # these releases compile this check in, and then leave it switched off
   add_compile_options(-fsanitize-address-use-after-return=never)
 endif()
+add_compile_options(-fsanitize-address-use-odr-indicator) # a program from GCC has its own copies of a library's globals
 
 # Gives the options for the units of a component and level (unity.cmake). Optimising doubles the time to compile, and
 # pays only for the event loop, the hosts and the transports, in which the tests spend their time.
@@ -44,6 +45,8 @@ function(iot_ledger_add_fuzzers)
     add_executable(${name} ${source})
     target_link_libraries(${name} PRIVATE iot-ledger-fabric protobuf::libprotobuf)
     target_include_directories(${name} PRIVATE "${iot_ledger_proto_folder}" test/support)
+    iot_ledger_sanitize(${name})
+    target_precompile_headers(${name} REUSE_FROM ledger-busy)
     target_link_options(${name} PRIVATE -fsanitize=fuzzer)
     add_dependencies(fuzzers ${name})
   endforeach()

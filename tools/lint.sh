@@ -77,7 +77,7 @@ test_lint() { # test_lint REPORT (without .xml)
     unify_sources build/lint
     local cases
     cases=$(
-        export build python
+        export build python GLIBC_TUNABLES=glibc.malloc.hugetlb=1 # clang-tidy is faster with huge pages
         export -f lint_cases lint_format lint_unified lint_python lint_types lint_shell
         {
             list_linted '*.py' | grep -v '^test/' | xargs echo types

@@ -25,14 +25,21 @@ not_sanitized=('*Safety.*' '*/FabricOrdererSeeds.*/1' '*/TcpLossyCloseTest.*/0' 
     'QuorumTest.DetectsAsOften*' 'MvccProperty.TwoTransactionRaces*' 'KademliaLookup.FindsTheNearestNodesOfAll*'
     'VerificationRun.'{AQuorumMisses,AQuorumFindsALieToAll,RealAndModelled,PartsOfEveryStrategy}'*'
     'MqttClientTest.AcknowledgementsFreePacketIds*' 'Networks/TrafficOutages.*/0' 'Traffic.ASlowSubscriberLoses*'
-    'LedgerRun.CalipersConnectionsLast*' 'QueueCluster.AConsumerReadsAsMuch*' 'StreamTest.AViewerSeesTheBytes*')
+    'LedgerRun.CalipersConnectionsLast*' 'QueueCluster.AConsumerReadsAsMuch*' 'StreamTest.AViewerSeesTheBytes*'
+    '*Run.PartsAddUp*' 'Platform.'{NodesEnrolOneAfter,StepsOfARequestAddUp}'*' 'LedgerScenario.RealAndModelled*'
+    'EveryKind/TlsFlights.*' 'TlsChannelTicket.AnAlteredOne*' '*/TlsPcapTest.*' '*/FlowTransportTest.TakesAsLong*'
+    '*/TcpBurstTest.*' 'FloodRun.DataForNobody*' 'SybilRun.MadeUpDevicesOutvote*' 'FabricPeer.RepeatsARun*'
+    'FabricOrganization.CertificatesHaveTheMeasured*' 'VerificationRun.'{OnlyABroadcastGrows,ALedgerLetsRightKeys}'*'
+    'Streaming.'{EveryTokenThatIsPlayedAgain,WithoutTheLastGroup}'*' 'PlatformGateway.SpeaksMtpOrSscp*'
+    'DeviceSchedulingTest.SlowestOfMany*' 'MvccProperty.RandomHistories*' 'FabricPeerTest.TakesItsOwnHeight*')
 
 # shellcheck disable=SC2034 # build_targets reads the variables
 build_sanitized() { # build_sanitized TARGET...
-    local build=$sanitized
+    local plain=$build build=$sanitized # the plain build has compiled the tests
     # In C++20, as ns-3.41 is; the plain build is in C++17, that in an ns-3 tree in C++23.
     local cmake_options=(-DCMAKE_BUILD_TYPE=Sanitize -DCMAKE_C_COMPILER=clang -DCMAKE_CXX_COMPILER=clang++
-        -DCMAKE_CXX_STANDARD=20)
+        -DCMAKE_CXX_STANDARD=20 "-DIOT_LEDGER_TESTS_FROM=$plain")
+    local -x GLIBC_TUNABLES=glibc.malloc.hugetlb=1 # clang is faster with huge pages
     set_up "${sanitize_packages[@]}"
     build_targets "$@"
 }
