@@ -77,8 +77,9 @@ def test_as_a_debian_package(tmp_path):
     assert run("dpkg-parsechangelog", "-l", documents / "changelog.gz", "-S", "Version", cwd=tmp_path) == f"{VERSION}\n"
 
 
-@pytest.mark.parametrize("source", [ROOT, f"git+{ROOT.as_uri()}"], ids=["folder", "git"])
-def test_by_pip(source, tmp_path):
+def test_by_pip(tmp_path):
+    """From Git: pip builds in a clone, which is gone when the program runs."""
+    source = f"git+{ROOT.as_uri()}"
     run("/usr/bin/python3", "-m", "venv", "--system-site-packages", tmp_path / "own", cwd=tmp_path)
     run(tmp_path / "own" / "bin" / "pip", "install", "--no-build-isolation", "--no-index", source, cwd=tmp_path)
 
