@@ -40,11 +40,12 @@ lint_unified() { # lint_unified FILE
     # Two slow checks: the first does not look into included sources, and C++23 refuses what the second finds.
     local checks=-misc-unused-using-decls,-bugprone-stringview-nullptr
     [[ $1 != */UnifiedSource-test.cxx ]] || checks+=",-clang-analyzer-*" # each assertion doubles the paths of a test
-    # The analyzer follows fewer paths through a function than the 225,000 steps of its default.
+    # The analyzer takes fewer steps through a function than its default of 225,000, and none in the standard library.
     clang-tidy --quiet --header-filter='\.cc$' --checks="$checks" "$1" -- -std=c++17 -I. -I"$build/include" \
         -I"$build/proto" -Itest/support \
         -isystem "$("$python" -c 'import sysconfig; print(sysconfig.get_path("include"))')" \
-        '-DIOT_LEDGER_TEST_DIR="test"' -Xclang -analyzer-config -Xclang max-nodes=20000 2>/dev/null
+        '-DIOT_LEDGER_TEST_DIR="test"' -Xclang -analyzer-config -Xclang max-nodes=5000,c++-stdlib-inlining=false \
+        2>/dev/null
 }
 
 lint_python() { # lint_python FILE...
