@@ -12,7 +12,6 @@ import socket
 import subprocess
 import sys
 import time
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 
 import pytest
@@ -20,7 +19,7 @@ from fake_sweep import HERE, RUN_POINT, TWO_AXES, digests, fake, load  # noqa: F
 from fake_sweep import run_sweep, stamps, swept_once  # noqa: F401
 from iotledger._runs import executors, sweeps
 from iotledger._runs.workers import run_in_process
-from test_cli import PROGRAM, call
+from test_cli import PROGRAM
 
 LIMIT = 60  # seconds until something that was started is there
 # Allows root, and more processes than cores, as MPICH does anyway. A rank that waits leaves its core to others.
@@ -116,20 +115,15 @@ def test_a_script_under_mpiexec_sweeps_twice_and_goes_on_in_one_process(tmp_path
     assert (ended.returncode, ended.stdout) == (0, "2\n2\n"), ended.stderr
 
 
-def test_runs_of_a_dask_worker_that_dies_are_made_by_others(quick, cluster, tmp_path, monkeypatch, capfd):
-    def kill():
-        until(lambda: len(list(tmp_path.glob("out/.running/*"))) == 3)
-        cluster.workers.pop().kill()
-
-    monkeypatch.chdir(tmp_path)
+def test_runs_of_a_dask_worker_that_dies_are_made_by_others(quick, cluster, tmp_path):
     cluster.add_worker()
-    _, _, *arguments = command(tmp_path, "--executor", cluster.executor, "--set", "test.sleep=2",
-                               "--set", "sweep={repetitions: 3}")
-    with ThreadPoolExecutor(1) as thread:
-        killed = thread.submit(kill)
-        assert call(*arguments) == 0
-        killed.result()
-    assert "3 of 3 runs finished" in capfd.readouterr().err
+    command_line = [sys.executable, *command(tmp_path, "--executor", cluster.executor, "--set", "test.sleep=2",
+                                             "--set", "sweep={repetitions: 3}")]
+    process = subprocess.Popen(command_line, cwd=tmp_path, stderr=subprocess.PIPE, text=True)
+    until(lambda: len(list(tmp_path.glob("out/.running/*"))) == 3)
+    cluster.workers.pop().kill()
+    assert "3 of 3 runs finished" in process.communicate(timeout=LIMIT)[1]
+    assert process.returncode == 0
     assert not list(tmp_path.glob("out/**/.*"))
 
 

@@ -5,6 +5,7 @@
 
 import os
 import re
+import shutil
 import subprocess
 import tempfile
 from pathlib import Path
@@ -78,10 +79,13 @@ def test_as_a_debian_package(tmp_path):
 
 
 def test_by_pip(tmp_path):
-    """From Git: pip builds in a clone, which is gone when the program runs."""
-    source = f"git+{ROOT.as_uri()}"
+    """From a copy of the sources, which is gone when the program runs."""
+    source = tmp_path / "sources"
+    source.mkdir()
+    run("bash", "-c", 'git ls-files -z | xargs -0 cp --parents --no-dereference -t "$0"', source, cwd=ROOT)
     run("/usr/bin/python3", "-m", "venv", "--system-site-packages", tmp_path / "own", cwd=tmp_path)
     run(tmp_path / "own" / "bin" / "pip", "install", "--no-build-isolation", "--no-index", source, cwd=tmp_path)
+    shutil.rmtree(source)
 
     check_program(tmp_path / "own" / "bin" / "iot-ledger", tmp_path)
     python = tmp_path / "own" / "bin" / "python"

@@ -48,7 +48,6 @@ OWN_SMALL = {"battery-life": {"network.fidelity": "packet", "traffic.publishers.
              "mtp-tamper": {"keyVerification.rounds": 1, "crypto.rsaBits": 1024},  # real keys take long to make
              "sscp-tamper": {"crypto.rsaBits": 1024},
              "sscp-topics": {"crypto.rsaBits": 1024, "crypto.topicRsaBits": 1024},
-             "verification-broker": {"keyVerification.verification.type": "digest"},  # it includes the strategies
              "sscp-devices": {"keyVerification.topics.subscribersPerTopic": 2},
              "lossy-links": {"keyVerification.topics.subscribersPerTopic": 4},
              "wifi-storm": {"traffic.publishers.count": 3},
@@ -64,7 +63,7 @@ OWN_SMALL = {"battery-life": {"network.fidelity": "packet", "traffic.publishers.
              "post-quantum": {"traffic.publishers.count": 2, "faults": []},
              "platform": {"platform.duration": "20s", "platform.providers[*].count": 1,
                           "platform.applications[*].count": 2},
-             "queue-failover": {"platform.duration": "50s", "platform.applications.payload": "1KB"},
+             "queue-failover": {"platform.duration": "100s", "platform.applications.payload": "1KB"},
              "platform-data": {"platform.duration": "10s"},
              "platform-gateway": {"platform.duration": "20s", "platform.applications.count": 3},
              "platform-secured": {"platform.duration": "1min", "platform.applications.count": 2},
@@ -76,7 +75,7 @@ OWN_SMALL = {"battery-life": {"network.fidelity": "packet", "traffic.publishers.
              "platform-scale": {"platform.duration": "20s", "platform.providers.count": 3}}
 
 # Axes that change only when the broker's packets travel, or what travels elsewhere.
-SAME_PACKETS = ("fabric.", "storage.", "workload.", "hosts.", "platform.applications.", "network.link.delay",
+SAME_PACKETS = ("fabric.", "storage.", "workload.", "platform.applications.payload", "network.link.delay",
                 "network.trunk.delay", "mqtt.passwordCost", "mqtt.reconnectJitter")
 
 # An operation of each chaincode that needs no other before it.
@@ -157,7 +156,7 @@ def judge_each(paths, folder, checksums=True):
 def small_points(path):
     """A scenario in small: at the first value of each axis, and at the others of one that can affect MQTT.
 
-    Of numbers, these are only the last.
+    Of an axis of plain numbers, only the first and last values are tried.
     """
     scenario = il.Scenario.load(path)
     own = OWN_SMALL.get(path.stem, {})

@@ -42,8 +42,8 @@ def test_a_number_stands_for_one_valid_scenario(number):
     il.Scenario.parse(text)
 
 
-# SECURED has the sections and tables of the first two.
-@pytest.mark.parametrize("text, thorough", [(FLOOD, False), (PLATFORM, False), (LEDGER, True), (SECURED, True)],
+# SECURED has the sections and tables of PLATFORM.
+@pytest.mark.parametrize("text, thorough", [(FLOOD, True), (PLATFORM, False), (LEDGER, True), (SECURED, True)],
                          ids=["flood", "platform", "ledger", "secured"])
 def test_nothing_is_wrong_with_an_ordinary_run(text, thorough):
     assert trial.find_fault(text, thorough) == ""
