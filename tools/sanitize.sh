@@ -41,7 +41,8 @@ build_sanitized() { # build_sanitized TARGET...
         -DCMAKE_CXX_STANDARD=20 "-DIOT_LEDGER_TESTS_FROM=$plain")
     local -x GLIBC_TUNABLES=glibc.malloc.hugetlb=1 # clang is faster with huge pages
     set_up "${sanitize_packages[@]}"
-    grep -qsxF "IOT_LEDGER_TESTS_FROM:PATH=$plain" "$build/CMakeCache.txt" || rm -f -- "$build/build.ninja" # configure
+    # A folder that was configured without this option is configured again.
+    grep -qsxF "IOT_LEDGER_TESTS_FROM:PATH=$plain" "$build/CMakeCache.txt" || rm -f -- "$build/build.ninja"
     build_targets "$@"
 }
 

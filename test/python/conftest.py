@@ -23,3 +23,12 @@ def quick(monkeypatch):
     from iotledger._subjects.tables import Tables
 
     monkeypatch.setattr(report, "build", lambda out, points, *_: Tables(out, points))
+
+
+@pytest.fixture(scope="module")
+def one_fork_server():
+    """For all sweeps of a module, as its start takes longer than most runs. Workers keep the first environment."""
+    from iotledger._runs.fork_server import SERVERS
+
+    with SERVERS.kept():
+        yield

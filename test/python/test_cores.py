@@ -15,7 +15,6 @@ import iotledger as il
 import numpy as np
 import pytest
 from iotledger import cli
-from iotledger._runs.fork_server import SERVERS
 from test_executors import OPEN_MPI
 
 MPI = ["mpiexec", "-n", "2", sys.executable]
@@ -41,15 +40,9 @@ mqtt: { bridgedBrokers: 3 }
 """}
 ROUGH = {"network.link.loss": 0.03, "network.trunk.loss": 0.01, "network.transport": "tls", "mqtt.qos": 1}
 KEYS = ["publisher", "receiver", "sent_s"]
-pytestmark = pytest.mark.filterwarnings("ignore:this will probably be .* without --cores")
+pytestmark = [pytest.mark.filterwarnings("ignore:this will probably be .* without --cores"),
+              pytest.mark.usefixtures("one_fork_server")]
 by_both = pytest.mark.parametrize("cut", SCENARIOS)
-
-
-@pytest.fixture(autouse=True, scope="module")
-def one_fork_server():
-    """For all sweeps, because its start takes longer than most of their runs."""
-    with SERVERS.kept():
-        yield
 
 
 def scenario_of(cut, settings=None):

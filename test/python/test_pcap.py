@@ -74,7 +74,7 @@ OWN_SMALL = {"battery-life": {"network.fidelity": "packet", "traffic.publishers.
              "platform-life": {"platform.duration": "20s"},
              "platform-scale": {"platform.duration": "20s", "platform.providers.count": 3}}
 
-# Axes that change only when the broker's packets travel, or what travels elsewhere.
+# Axes that affect only the timing of the broker's packets, or the traffic of other nodes.
 SAME_PACKETS = ("fabric.", "storage.", "workload.", "platform.applications.payload", "network.link.delay",
                 "network.trunk.delay", "mqtt.passwordCost", "mqtt.reconnectJitter")
 

@@ -19,15 +19,9 @@ from iotledger._base.progress import TimeLeft
 from iotledger._results import merge
 from iotledger._results.result import Result
 from iotledger._runs import sweeps
-from iotledger._runs.fork_server import SERVERS
 from iotledger._store import manifest, stored
 
-
-@pytest.fixture(autouse=True, scope="module")
-def one_fork_server(fake):
-    """For all sweeps, because its start takes longer than most of their runs."""
-    with SERVERS.kept():
-        yield
+pytestmark = pytest.mark.usefixtures("one_fork_server")
 
 
 def test_every_combination_is_a_point_the_last_axis_fastest(tmp_path):

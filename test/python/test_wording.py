@@ -56,9 +56,8 @@ CPP_TOKEN = re.compile(r"""//[^\n]*|/\*.*?\*/|'(?:\\.|[^'\\\n])'|((?:"(?:\\.|[^"
 def paraphrases(text):
     """The paraphrases in a text, each with its standard term. Code and the names of keys and flags do not count."""
     prose = " ".join(re.sub(r"``.+?``|`[^`<\n]+`(?!_)", "CODE", text).split())
-    return [f"'{found[0]}': write {term}"
-            for found in re.finditer(rf"(?<![\w.-])(?:{'|'.join(GLOSSARY)})\b", prose, re.IGNORECASE)
-            for pattern, term in GLOSSARY.items() if re.fullmatch(pattern, found[0], re.IGNORECASE)]
+    return [f"'{found[0]}': write {term}" for pattern, term in GLOSSARY.items()
+            for found in re.finditer(rf"(?<![\w.-])(?:{pattern})\b", prose, re.IGNORECASE)]
 
 
 def pages():
