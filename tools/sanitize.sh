@@ -13,26 +13,6 @@ export ASAN_OPTIONS=${ASAN_OPTIONS-malloc_context_size=2:quarantine_size_mb=32}
 # The last two alter messages of whole runs.
 fuzzers=(mqtt-codec mqtt-broker mqtt-client scenario file message grpc raft bft key-verification ledger)
 
-# Tests that run only without sanitizers, in addition to the long_tests of tools/test.sh: they take long, by
-# sending many packets, by repeating a run or by sampling a distribution.
-# shellcheck disable=SC2034 # run_part reads it
-not_sanitized=('*Safety.*' '*/FabricOrdererSeeds.*/1' '*/TcpLossyCloseTest.*/0' 'TcpLossTest.AReceiversWindowMayBe*'
-    'TcpLossTest.AQueueMayBe*' 'Platform.ADeviceServesInTwoConsortia' 'Streaming.RunsRepeatToTheByte'
-    'Platform.StandsBesideAWorkload*' 'PlatformStorage.DataInAStoreCrosses*' 'Process.MakesJobsTakeTheTime*'
-    'FabricFailoverWorld.'{LostIsWhat,AnotherLeaderIsElected,SubmitsToALeaderThatIsGone}'*' 'QueueingTheory.*'
-    '*.SameSeed*' 'QueueCluster.RepeatsARun*' 'LedgerRun.ARoundThatMixesOperations*' 'Streaming.APictureTakes*'
-    'PlatformGateway.SendsWhatItHasKept*' 'FabricOrdererTest.ARestartedOrdererCatchesUp' 'ArrivalSchedule.BurstsSend*'
-    'QuorumTest.DetectsAsOften*' 'MvccProperty.TwoTransactionRaces*' 'KademliaLookup.FindsTheNearestNodesOfAll*'
-    'VerificationRun.'{AQuorumMisses,AQuorumFindsALieToAll,RealAndModelled,PartsOfEveryStrategy}'*'
-    'MqttClientTest.AcknowledgementsFreePacketIds*' 'Networks/TrafficOutages.*/0' 'Traffic.ASlowSubscriberLoses*'
-    'LedgerRun.CalipersConnectionsLast*' 'QueueCluster.AConsumerReadsAsMuch*' 'StreamTest.AViewerSeesTheBytes*'
-    '*Run.PartsAddUp*' 'Platform.'{NodesEnrolOneAfter,StepsOfARequestAddUp}'*' 'LedgerScenario.RealAndModelled*'
-    'EveryKind/TlsFlights.*' 'TlsChannelTicket.AnAlteredOne*' '*/TlsPcapTest.*' '*/FlowTransportTest.TakesAsLong*'
-    '*/TcpBurstTest.*' 'FloodRun.DataForNobody*' 'SybilRun.MadeUpDevicesOutvote*' 'FabricPeer.RepeatsARun*'
-    'FabricOrganization.CertificatesHaveTheMeasured*' 'VerificationRun.'{OnlyABroadcastGrows,ALedgerLetsRightKeys}'*'
-    'Streaming.'{EveryTokenThatIsPlayedAgain,WithoutTheLastGroup}'*' 'PlatformGateway.SpeaksMtpOrSscp*'
-    'DeviceSchedulingTest.SlowestOfMany*' 'MvccProperty.RandomHistories*' 'FabricPeerTest.TakesItsOwnHeight*')
-
 # shellcheck disable=SC2034 # build_targets reads the variables
 build_sanitized() { # build_sanitized TARGET...
     local plain=$build build=$sanitized # the plain build has compiled the tests

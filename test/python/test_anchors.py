@@ -97,6 +97,7 @@ def test_each_subscriber_anchors_its_copy_and_members_of_a_shared_subscription_d
         ).to_dict() == {"subscriber2": 8, "subscriber3": 8, "subscriber4": 12, "subscriber5": 12}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("settings, expected", [
     ({"faults": [{"type": "crash", "node": "publisher1", "at": "10s", "until": "20s"}]},
      {("ok", ""): 4, ("lost", "publisher down"): 2}),
@@ -180,6 +181,7 @@ def test_one_key_scales_the_fleet_of_the_cold_chain():
     assert (key.value, key.split(4000)) == (2000, [1600, 1400, 1000])
 
 
+@pytest.mark.long
 def test_only_the_site_that_is_cut_off_has_late_readings_and_shorter_battery_lives(tmp_path):
     printed, said, code = call("run", FLEET.stem, "--set", "traffic.publishers[*].count=10", cwd=tmp_path)
 
@@ -192,6 +194,7 @@ def test_only_the_site_that_is_cut_off_has_late_readings_and_shorter_battery_liv
     assert lives[is_polish].median() < lives[~is_polish].min()
 
 
+@pytest.mark.long
 def test_find_names_the_queue_of_a_subscriber_that_is_down_as_the_limit_of_the_fleet(quick):
     """Each sensor sends one reading in the outage, so the queue of 8 messages suffices for 8 sensors."""
     cut = scenario(ONE, traffic__publishers={"count": 8, "interval": "20s", "sleep": True}, traffic__duration="40s",

@@ -266,6 +266,7 @@ def test_the_round_of_devices_is_called_their_transactions():
     assert found.sentences == ["The mean latency of the devices' transactions is 2.00 s."]
 
 
+@pytest.mark.long
 def test_an_unfinished_sweep_has_not_passed(capfd):
     assert run(SWEPT + "require: loss = 0\n") == 0
     for path in (Path("results/plant/manifest.json"), *Path("results/plant").glob("0002*/run1/manifest.json")):
@@ -282,6 +283,7 @@ def test_an_unfinished_sweep_has_not_passed(capfd):
     assert verdict.is_good is None and "only 1 of 2 runs" in verdict.text
 
 
+@pytest.mark.long
 def test_the_gate_and_its_json_agree_with_the_rows_and_rerun_nothing(capfd):
     assert run(SWEPT) == 0
     assert capfd.readouterr().out.startswith("How do the mean latency and throughput depend on delay?")
@@ -315,6 +317,7 @@ def test_what_is_in_flight_at_the_end_is_not_kept_back():
     assert "still in flight" in " ".join(str(found).split())
 
 
+@pytest.mark.long
 def test_json_is_alone_on_standard_output_whatever_plug_ins_print():
     Path("noisy.py").write_text("import os\nprint('loaded')\nos.system('echo child')\n"
                                 "async def meter(node):\n    print('ran')\n    node.record(level=3)\n")

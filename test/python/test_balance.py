@@ -100,6 +100,7 @@ def test_a_restarted_device_no_longer_counts_for_filters_that_it_does_not_subscr
     assert counts(result, "outcome") == {"ok": 5, "lost": 2, "no-subscriber": 13}  # one a second
 
 
+@pytest.mark.long
 def test_terminal_report_summary_and_find_tell_what_a_full_queue_dropped(tmp_path, capfd):
     (tmp_path / "parts.py").write_text(PARTS)
     path, out = tmp_path / "scenario.yaml", tmp_path / "out"

@@ -61,6 +61,7 @@ def bench(tmp_path, monkeypatch):
     return call
 
 
+@pytest.mark.long
 def test_peers_are_compared_and_every_goal_is_judged(bench, tmp_path, capfd):
     assert bench(repetitions=2) == 0
 

@@ -214,6 +214,7 @@ def test_solo_applies_a_configuration_update():
     assert codes.iloc[0] == "VALID" != codes.iloc[-1]
 
 
+@pytest.mark.long
 def test_find_names_the_single_decision_at_a_time_as_the_limit_of_bft(quick, tmp_path):
     scenario = ledger("OrdererType: BFT, organizations: 1, BatchSize: { MaxMessageCount: 2 }")
     scenario.set("network.link.delay", "50ms")

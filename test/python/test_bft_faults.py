@@ -78,6 +78,7 @@ def test_a_restarted_follower_fetches_what_it_missed_and_completes_a_quorum(tmp_
     assert set(result.transactions["code"]) == {"VALID"} and len(events(result, "leader-elected")) == 1
 
 
+@pytest.mark.long
 def test_a_random_scenario_holds():
     assert trial.find_fault(to_yaml(scenarios.draw(23).settings), thorough=False) == ""
 

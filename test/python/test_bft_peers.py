@@ -37,6 +37,7 @@ def total(result, role, column):
     return result.resources.loc[result.resources["role"] == role, column].sum()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("orderers, measured", [(4, 550), (7, 760)])
 def test_each_other_orderer_sends_a_peer_a_header_for_each_block(orderers, measured):
     def received(policy, tps):
@@ -107,6 +108,7 @@ def test_an_altered_block_is_refused_once_and_fetched_from_the_next_orderer(name
     assert 0 < refused.groupby("node").size().max() <= 3
 
 
+@pytest.mark.long
 def test_a_peer_takes_another_orderer_100_ms_after_its_own_was_killed():
     delays = []
     for number in (2, 3, 4):

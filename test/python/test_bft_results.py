@@ -119,6 +119,7 @@ def test_a_ledger_without_a_quorum_is_said_to_have_halted(tmp_path, capsys):
     assert "never ended" in capsys.readouterr().out
 
 
+@pytest.mark.long
 def test_a_pause_that_never_ended_is_no_number_in_the_answer(tmp_path):
     rounds = [{"label": "a", "operation": "CreateAsset", "txNumber": 6,
                "rateControl": {"type": "fixed-rate", "opts": {"tps": 1}}}]
@@ -140,6 +141,7 @@ def test_a_pause_that_never_ended_is_no_number_in_the_answer(tmp_path):
     assert answer.sentences[-1] == "The longest pause in ordering never ended." and "never ended" in str(answer)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("fabric", [(), {"OrdererType": "BFT"}], ids=["etcdraft", "BFT"])
 def test_withheld_transactions_are_said_to_be_ordered(tmp_path, fabric):
     result = simulate(tmp_path, [{"type": "compromise", "node": "orderer*", "lie": "withhold", "until": "1h"}],

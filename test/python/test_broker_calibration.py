@@ -18,6 +18,8 @@ from iotledger._calibrate import broker_calibration, broker_load, broker_profile
 from iotledger._calibrate.broker_fit import FanOutPoint, fit_fan_out, fit_line
 from iotledger._calibrate.mosquitto import Mosquitto, MosquittoError
 
+pytestmark = pytest.mark.long
+
 PUBLISH, DELIVERY = (14e-6, 17e-6, 23e-6), (4e-6, 5e-6, 10e-6)
 READ_BYTE, WRITE_BYTE = 0.14e-9, 0.08e-9
 QUICK = broker_calibration.Scale(payloads=(16, 4096), receivers=(0, 2), samples=2, deliveries=20,

@@ -105,6 +105,7 @@ def test_a_simulated_log_has_the_durations_of_the_tables_rounded_down():
     assert 0.004 < endorse - log.calls.loc[log.calls["method"] == "Endorse", "duration_s"].median() < 0.0055
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("quick")
 def test_the_costs_of_peers_with_half_the_speed_are_recovered_from_their_log(folder, capsys):
     real = run({"hosts.peer.speed": 0.5, "results.peerLogs": True, "seed": 7}, folder / "real")
@@ -126,6 +127,7 @@ def test_the_costs_of_peers_with_half_the_speed_are_recovered_from_their_log(fol
     assert "the network of peer1.org1.log" in " ".join(str(fitted.answer.trust).split())
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name, error", [("peer1.org1.log", 0), ("peer.log", -0.25)])
 def test_a_log_is_compared_with_the_peer_of_its_name_if_peers_differ(name, error, folder):
     settings = {"hosts.slow": {"nodes": "peer1.org1", "speed": 0.5}, "results.peerLogs": True}

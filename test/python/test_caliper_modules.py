@@ -17,7 +17,7 @@ import yaml
 from in_process import call
 from test_real_chaincode import examples, needs_node  # noqa: F401
 
-pytestmark = pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js")
+pytestmark = [pytest.mark.long, pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js")]
 
 EXAMPLE = Path(__file__).parents[2] / "examples" / "caliper"
 LEDGER = {"organizations": [{"name": "Org1", "peers": 1}], "orderers": 1, "BatchTimeout": "200ms"}

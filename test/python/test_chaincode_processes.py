@@ -20,6 +20,8 @@ from iotledger._find import limit_cost
 from iotledger._results import report
 from iotledger._subjects import chaincode_times
 
+pytestmark = pytest.mark.long
+
 FAKE = Path(__file__).with_name("fake_chaincode.py")
 
 

@@ -134,6 +134,7 @@ def test_a_node_that_is_not_there_is_not_recorded_in_silence(quick, scenario, ca
             in capfd.readouterr().err)
 
 
+@pytest.mark.long
 @SERVERS.kept()
 def test_what_is_to_be_recorded_decides_which_runs_are_made_anew(quick, scenario):
     folder = Path("results/fake-sweep")
@@ -173,6 +174,7 @@ def test_a_bad_value_in_a_sweep_runs_nothing(scenario, capfd):
     assert not Path("results").exists()
 
 
+@pytest.mark.long
 @SERVERS.kept()
 def test_results_of_another_scenario_are_replaced_only_when_asked(scenario, capfd):
     command = ("run", scenario, "--set", "sweep={keyVerification.devices: [3]}")
@@ -244,6 +246,7 @@ def run_redirected(scenario, redirection):
                           capture_output=True, check=False)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("redirection, code", [
     ("2>&1 | true", 1), ("<&- >&-", 0), ("2>&-", 0), ("<&- >&- 2>&-", 0)])
 def test_streams_that_take_nothing_are_no_riddle(scenario, redirection, code):
@@ -252,6 +255,7 @@ def test_streams_that_take_nothing_are_no_riddle(scenario, redirection, code):
     assert "Traceback" not in ended.stderr
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("redirection, said", [
     ("| true", ""), ("--all | true", ""), (">/dev/full", "No space left on device")])
 def test_an_answer_that_cannot_be_printed_loses_no_results(scenario, redirection, said):
@@ -262,6 +266,7 @@ def test_an_answer_that_cannot_be_printed_loses_no_results(scenario, redirection
     assert {"manifest.json", "report.html", "summary.csv"} <= set(os.listdir("results/fake-sweep"))
 
 
+@pytest.mark.long
 def test_a_terminal_is_never_too_narrow_or_too_plain_for_the_summary(scenario):
     program = [sys.executable, "-c", PROGRAM, "run", scenario, "--all", "--set",
                "sweep={keyVerification.devices: [2]}"]
@@ -282,6 +287,7 @@ def test_failed_runs_are_named_and_exit_code_is_1(scenario, capfd):
     assert said.out == ""
 
 
+@pytest.mark.long
 def test_a_run_in_which_nothing_worked_says_why_each_time(scenario, capfd):
     command = ["run", scenario, "--set", "sweep={}", "--set", "test.lose=3"]
     said = "failed: no operation succeeded: none of 3 operations completed: 3 timeout"
@@ -344,6 +350,7 @@ def descendants(process):
     return [*children, *(own for child in children for own in descendants(child))]
 
 
+@pytest.mark.long
 def test_interrupt_stops_at_once_and_the_same_command_resumes(scenario, tmp_path, monkeypatch, capfd):
     folder = tmp_path / "out"
     command = [sys.executable, "-c", PROGRAM, "run", scenario, "--jobs", "2", "--out", folder]
@@ -382,6 +389,7 @@ def is_running(process):
         return False
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("signal_number, patience, runs", [  # with few runs left, a thread loads the report's libraries
     (signal.SIGKILL, 0, 5), (signal.SIGKILL, 1, 5), (signal.SIGTERM, 1, 2), (signal.SIGHUP, 1, 5)])
 def test_workers_end_with_their_parent(quick, scenario, tmp_path, monkeypatch, signal_number, patience, runs):
@@ -429,6 +437,7 @@ def test_interrupt_stops_at_whatever_moment_it_comes(scenario, tmp_path):
     assert "0 of 8 runs finished, kept in" in ended.stderr and "Traceback" not in ended.stderr
 
 
+@pytest.mark.long
 def test_report_is_made_anew(scenario, capfd):
     assert call("run", scenario) == 0
     folder = Path("results/fake-sweep")
@@ -439,6 +448,7 @@ def test_report_is_made_anew(scenario, capfd):
     assert digests(folder) == before
 
 
+@pytest.mark.long
 def test_a_report_is_made_of_what_has_finished(scenario, capfd):
     folder = Path("results/fake-sweep")
     assert call("run", scenario, "--set", "test.crash=error", "--set", "test.only=2") == 1  # the second run of each point
@@ -577,6 +587,7 @@ print(json.dumps(dict(cpu_s=cost or 1, wall_s=1, simulated_s=80,
 """
 
 
+@pytest.mark.long
 def test_bench_of_an_answer_counts_children_and_what_comes_after_the_table(tmp_path, monkeypatch):
     driver = tmp_path / "iot-ledger"
     driver.write_text(f"""#!{sys.executable}
@@ -600,6 +611,7 @@ while time.process_time() < 0.3: pass
     assert found == pytest.approx({"simulation_s": 0.25, "answer_s": 0.35, "all_s": 0.6}, abs=0.15)
 
 
+@pytest.mark.long
 def test_bench_of_scale_takes_the_set_up_off_a_round(tmp_path, monkeypatch, capfd):
     program = tmp_path / "scenario-cost"
     program.write_text(SCALE.format(python=sys.executable, factor=10), encoding="utf-8")

@@ -99,6 +99,8 @@ def test_the_interval_of_a_ratio_to_a_constant_is_students():
     assert list(found["a":]) == pytest.approx([2, 6, 3, (6 - half) / 2, (6 + half) / 2, "higher", "pairs"])
 
 
+@pytest.mark.long
+@pytest.mark.newest
 @pytest.mark.parametrize("archive", RELEASED, ids=lambda path: path.parent.name)
 def test_a_folder_compared_with_its_copy_gives_one_also_if_an_earlier_release_wrote_it(archive, capsys):
     for name in "ab":
@@ -160,6 +162,8 @@ def test_latency_leads_a_comparison_though_a_count_of_the_balance_is_zero_on_one
         LATENCY, "broker.cpu", "reconnect.dropped", "balance.no-subscriber", "create.throughput"]
 
 
+@pytest.mark.long
+@pytest.mark.newest
 def test_real_runs_tell_how_their_scenarios_differ():
     def run(delay, axes):
         scenario = {"network": {"fidelity": "message", "link": {"delay": delay}},

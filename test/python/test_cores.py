@@ -70,6 +70,7 @@ def in_order(result):
     return result.telemetry.sort_values(KEYS, ignore_index=True)
 
 
+@pytest.mark.long
 @by_both
 def test_the_number_of_cores_changes_no_byte(quick, cut, tmp_path):
     for cores in (1, 2, 8):
@@ -79,6 +80,7 @@ def test_the_number_of_cores_changes_no_byte(quick, cut, tmp_path):
     assert tables_in(tmp_path / "1") == tables_in(tmp_path / "2") == tables_in(tmp_path / "8")
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("cut, repetitions", [("sites", 2), ("bridges", 1)])
 def test_two_ranks_of_mpi_write_the_same_bytes(cut, repetitions, tmp_path):
     scenario = scenario_of(cut, {**ROUGH, "traffic.duration": "4s"})
@@ -90,6 +92,7 @@ def test_two_ranks_of_mpi_write_the_same_bytes(cut, repetitions, tmp_path):
     assert tables_in(tmp_path / "out") == tables_in(tmp_path / "here")
 
 
+@pytest.mark.long
 @by_both
 @pytest.mark.parametrize("settings", [
     {}, {"mqtt.qos": 1}, {"mqtt.qos": 2}, {"mqtt.noDelay": True},
@@ -190,6 +193,7 @@ def test_the_time_limit_ends_all_partitions(quick):
     assert set(result.events["detail"]) == {"waited for telemetry to be published until timeLimit of 5s was over"}
 
 
+@pytest.mark.long
 def test_each_partition_holds_its_own_nodes_alone(quick, tmp_path):
     def grown(cores):
         peaks = []
@@ -247,6 +251,7 @@ def descendants(process):
     return [*children, *(own for child in children for own in descendants(child))]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("launcher", [[sys.executable], MPI], ids=["here", "mpi"])
 def test_a_partition_that_dies_ends_the_run_and_the_others(launcher, tmp_path):
     scenario = scenario_of("sites", {"traffic.duration": "20h"})

@@ -78,6 +78,7 @@ def test_a_sweep_that_runs_one_at_a_time_leaves_cores_for_its_partitions():
     assert advise([estimate(bench().core)] * 8, cores=2, machine=2, jobs=1) == ""
 
 
+@pytest.mark.long
 def test_the_command_warns_before_it_starts_and_still_runs(tmp_path, capsys, monkeypatch):
     monkeypatch.setattr(executors, "default_jobs", lambda: 2)
     settings = [part for key, value in SMALL.items() for part in ("--set", f"{key}={value}")]
@@ -87,6 +88,7 @@ def test_the_command_warns_before_it_starts_and_still_runs(tmp_path, capsys, mon
         "one core; omit --cores")
 
 
+@pytest.mark.long
 def test_a_sweep_warns_unless_it_has_finished_runs(tmp_path):
     with pytest.warns(UserWarning, match="without --cores") as caught:
         il.sweep(bench(SMALL), cores=2, out=tmp_path)

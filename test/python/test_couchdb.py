@@ -158,6 +158,7 @@ def test_a_range_is_fetched_in_batches(tmp_path):
     assert requests == [3, 1, 1, 2]
 
 
+@pytest.mark.long
 def test_the_shipped_scenario_names_the_query_without_an_index(tmp_path, capsys):
     assert cli.main(["run", str(ROOT / "scenarios/fabric-couchdb.yaml"), "--out", str(tmp_path), "--jobs", "1"]) == 0
 
@@ -169,6 +170,7 @@ def test_the_shipped_scenario_names_the_query_without_an_index(tmp_path, capsys)
                                                                                              ("", 2100, 10)}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("costs, call, cores, words", [
     ({"Read": "50ms"}, ("Get", "absent"), 1, "of its load is CouchDB"),
     ({"Savepoint": "500ms"}, ("Put", "k${index}", "v"), 8, "the commit of blocks to CouchDB at peer1.org1")])

@@ -146,6 +146,7 @@ def test_a_connection_recovers_when_a_total_loss_ends(fidelity):
     assert held["received_s"].between(15, 15 + 5.5).all()  # the timeout doubles, so it is at most the time so far
 
 
+@pytest.mark.long
 def test_a_slow_leader_adds_a_round_trip_to_ordering():
     text = """
     fabric: { orderers: 3, BatchSize: { MaxMessageCount: 1 } }

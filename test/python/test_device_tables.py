@@ -67,6 +67,8 @@ def test_columns_of_numbers_are_quantities_over_their_finite_values(tmp_path, ca
     assert (wait["data"][1]["x"], wait["data"][1]["y"]) == ([1, 2], [200, 400])
 
 
+@pytest.mark.long
+@pytest.mark.newest
 @pytest.mark.parametrize("stored_as", ["csv", "parquet"])
 def test_text_stays_text_and_runs_may_have_other_columns(tmp_path, stored_as):
     if stored_as == "parquet":
@@ -102,6 +104,8 @@ def test_a_recorded_name_that_is_taken_gives_way(tmp_path):
     assert "<td class=text>client</td><td>25 %</td></tr>" in page(result) and ">client.record<" not in page(result)
 
 
+@pytest.mark.long
+@pytest.mark.newest
 @pytest.mark.parametrize("ledger", [{}, {"transactions": [], "blocks": []}])
 @pytest.mark.parametrize("axes", [{}, {"mqtt.qos": ["0", "1"]}])
 def test_tables_without_rows_are_no_failure(tmp_path, capsys, ledger, axes):
@@ -111,6 +115,8 @@ def test_tables_without_rows_are_no_failure(tmp_path, capsys, ledger, axes):
     assert write_run(tmp_path / "single", **ledger).summary.empty
 
 
+@pytest.mark.long
+@pytest.mark.newest
 @pytest.mark.parametrize("role", ["device", "client", "peer", "gateway", "camera"])
 def test_a_group_may_be_called_like_any_role(tmp_path, role):
     rows = [f"9,{role}{n},{role}{n},{role},0.{n},0,0,0,0,," for n in (1, 3)]
@@ -151,6 +157,8 @@ def test_of_long_tables_all_rows_count(tmp_path, monkeypatch):
     assert runs["p50"].tolist() == pytest.approx([749.5, 1499], rel=0.25)
 
 
+@pytest.mark.long
+@pytest.mark.newest
 @pytest.mark.parametrize("name", ["quickstart", "fabric-quickstart"])
 def test_a_single_run_has_the_summary_of_its_sweep_and_its_folder_stays(tmp_path, name):
     import iotledger as il

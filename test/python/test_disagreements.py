@@ -195,6 +195,7 @@ def test_peer_that_lags_is_no_fault_of_the_chaincode_and_hides_none():
     assert ['"clock"' in line for line in Disagreements().warnings(Tables(result.folder))] == [True]
 
 
+@pytest.mark.long
 def test_sweep_warns_without_being_asked(tmp_path, capsys):
     (tmp_path / "dice.py").write_text("import os\n\nclass Dice:\n    def roll(self, state):\n"
                                       "        state['[red]'] = os.urandom(8).hex()\n")

@@ -53,6 +53,7 @@ def test_every_site_hears_a_bridged_message_once():
     assert sorted(heard) == [f"site{number} hears sensors/oven" for number in range(4)]
 
 
+@pytest.mark.long
 def test_the_table_of_tls_sizes_in_the_doc_is_what_the_example_prints():
     assert run("tls-handshake-sizes") == table_in("tls.rst")
 
@@ -85,6 +86,7 @@ def test_a_handler_arrivals_a_rate_controller_and_a_fault_schedule_in_cpp_have_t
     assert list(transactions.query("round == 'paced'")["submit_s"].diff()[1:]) == pytest.approx([3, 3], abs=0.01)
 
 
+@pytest.mark.long
 def test_a_consensus_of_ones_own_decides_in_a_round_trip_and_needs_a_majority(tmp_path):
     def tables(*options):
         run("own-consensus", f"--out={tmp_path}", *options)

@@ -21,6 +21,8 @@ from iotledger._runs import executors, sweeps
 from iotledger._runs.workers import run_in_process
 from test_cli import PROGRAM
 
+pytestmark = [pytest.mark.long, pytest.mark.newest]
+
 LIMIT = 60  # seconds until something that was started is there
 # Allows root, and more processes than cores, as MPICH does anyway. A rank that waits leaves its core to others.
 OPEN_MPI = {"OMPI_ALLOW_RUN_AS_ROOT": "1", "OMPI_ALLOW_RUN_AS_ROOT_CONFIRM": "1", "OMPI_MCA_mpi_yield_when_idle": "1",

@@ -11,6 +11,8 @@ import pytest
 from iotledger import cli
 from iotledger.reproduce import fabric_3, fabric_3_faults, fabric_3_runs
 
+pytestmark = pytest.mark.long
+
 HEADER = "run,ordering,orderers,BatchTimeout,MaxMessageCount,load,in_flight,n,tx_per_block\n"
 
 
@@ -56,7 +58,6 @@ def test_failover_of_raft_is_as_measured(tmp_path):
     assert "4 of 4 values are within their tolerance" in stream.getvalue()
 
 
-@pytest.mark.long
 def test_counts_and_sizes_of_bft_are_as_measured(tmp_path):
     rows = compare(tmp_path, "bft4-2s-10-5tps", "bft4-d25-lone", "bft7-lone", "t-bft4-abs40KB-burst")
 
@@ -68,7 +69,6 @@ def test_counts_and_sizes_of_bft_are_as_measured(tmp_path):
     assert [row for row in exact if not row.holds] == []
 
 
-@pytest.mark.long
 def test_saturated_bft_has_the_measured_share_of_rafts_throughput(tmp_path):
     rows = compare(tmp_path, "alt-bft4-full10", "alt-raft4-full10")
 

@@ -6,6 +6,8 @@
 import iotledger as il
 import pytest
 
+pytestmark = pytest.mark.long
+
 # Hyperledger Fabric 2.1.0 with Go chaincode and LevelDB read 1,445.4 values of 100 B a second and 324.5 of
 # 64 KB (hyperledger/caliper-benchmarks, branch reports, docs/fabric/performance/2.1.0/goContract).
 PUBLISHED = 324.5 / 1445.4

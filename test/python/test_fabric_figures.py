@@ -148,6 +148,7 @@ def test_a_machine_uses_what_all_its_programs_do_in_the_round():
     assert found["memory"] == pytest.approx(6)
 
 
+@pytest.mark.long
 def test_each_point_is_simulated_once():
     points = fabric_runs.make_points()
 
@@ -155,6 +156,7 @@ def test_each_point_is_simulated_once():
     assert len({point.folder for point in points}) == len(points)
 
 
+@pytest.mark.long
 def test_long_lists_are_queried_by_the_base_alone():
     listing = [point.values for point in fabric_runs.make_points() if "query all requests" in point.yaml]
 
@@ -182,6 +184,7 @@ def test_comparison_csv_has_a_line_for_each_finding(tmp_path):
     assert (table["error_percent"].isna() == table["unit"].isna()).all()  # words have neither
 
 
+@pytest.mark.long
 def test_the_page_shows_every_figure(tmp_path):
     measured = make()
     findings = fabric_rules.compare(fabric_rules.read_published(), measured)

@@ -55,6 +55,7 @@ def fit(formulas, real, noise=0.0, use=Use.FITTED):
             {name for name, own in zip(NAMES, found.is_determined) if own})
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("real", [
     {}, dict.fromkeys(("validation", "commit", "endorsement", "chaincode"), 2.0), {"validation": 0.3}, {"disk": 10},
     {"chaincode": 8}, {"delay": -0.9}, {"validation": 12, "delay": 3}], ids=str)
@@ -64,12 +65,15 @@ def test_the_costs_that_differ_are_found_and_no_others(real):
     assert costs == pytest.approx({**dict.fromkeys(NAMES, 1.0), "delay": 0.0, **real}, rel=0.1)
 
 
+@pytest.mark.long
 def test_costs_that_no_figure_depends_on_or_that_only_appear_as_a_sum_are_not_determined():
     _, determined = fit(LOG, {"validation": 2})
 
     assert "validation" in determined and not determined & {"client", "waking", "disk"}
 
 
+@pytest.mark.long
+@pytest.mark.newest
 @pytest.mark.parametrize("factor", [4, 10])
 def test_a_network_that_is_saturated_only_in_reality_is_found(factor):
     costs, _ = fit(REPORT, {"validation": factor})

@@ -8,8 +8,8 @@ import pytest
 import yaml
 from iotledger.reproduce.fidelity import make_small
 
-QUICK = ("sscp-topics", "attacks", "platform-secured")
-LONG = ("one-network", "verification-strategies", "platform-data", "crystal-ball", "fabric-quickstart")
+SCENARIOS = ("sscp-topics", "attacks", "platform-secured", "one-network", "verification-strategies", "platform-data",
+             "crystal-ball", "fabric-quickstart")
 
 
 def crash_each_role(name, out):
@@ -27,8 +27,9 @@ def crash_each_role(name, out):
         yield node, il.run(scenario.copy().set("faults", [*own, crash]), out=out / node)
 
 
+@pytest.mark.long
 @pytest.mark.filterwarnings("ignore")
-@pytest.mark.parametrize("name", [*QUICK, *(pytest.param(name, marks=pytest.mark.long) for name in LONG)])
+@pytest.mark.parametrize("name", SCENARIOS)
 def test_a_node_of_each_role_crashes_and_restarts(name, tmp_path):
     for node, result in crash_each_role(name, tmp_path):
         events = result.events

@@ -11,12 +11,13 @@ from iotledger import cli
 from iotledger._base import progress
 from iotledger.reproduce import fidelity
 
+pytestmark = pytest.mark.long
+
 SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
 
 
 @pytest.mark.parametrize("name", ["quickstart", "sscp-topics", "fabric-quickstart", "platform-data",
                                   "telemetry"])
-@pytest.mark.long
 def test_messages_as_a_whole_agree_with_packets(name, tmp_path, monkeypatch):
     # The same times and sizes, without making RSA keys for each run.
     monkeypatch.setitem(fidelity.OWN_SMALL, "sscp-topics", {"crypto.execution": "modelled"})
@@ -25,7 +26,6 @@ def test_messages_as_a_whole_agree_with_packets(name, tmp_path, monkeypatch):
     assert found.operations >= 50
 
 
-@pytest.mark.long
 def test_a_scenario_of_devices_alone_is_compared_by_what_they_publish(tmp_path):
     (found,) = fidelity.compare(tmp_path, 2, ["sleeping-devices"])
     assert found.operations >= 50 and found.mean.certain <= fidelity.LATENCY_PERCENT

@@ -208,6 +208,7 @@ def test_the_report_of_a_comparison_has_the_differences_both_networks_and_the_ra
     assert [(path.parent / unquote(link)).resolve() for link in page.loads] == [outage.folder / "report.html"]
 
 
+@pytest.mark.long
 def test_a_browser_shows_the_answer_without_scrolling_and_without_errors(outage, search, comparison):
     pytest.importorskip("selenium")
     import browser as browsers

@@ -83,6 +83,7 @@ print(sorted({"yaml", "dataclasses", "logging", "statistics"} & sys.modules.keys
     assert subprocess.check_output([sys.executable, "-c", program], env=ENVIRONMENT, text=True) == "[]\n"
 
 
+@pytest.mark.long
 def test_a_command_starts_one_interpreter_for_all_runs_and_loads_no_slow_library(tmp_path):
     program = """
 import sys

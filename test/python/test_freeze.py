@@ -108,6 +108,7 @@ def test_the_kernel_takes_data_until_its_receive_buffer_is_full(fidelity):
     assert set(result.telemetry["outcome"]) == {"ok"}
 
 
+@pytest.mark.long
 @both
 def test_the_listen_backlog_limits_who_connects_to_a_frozen_broker(fidelity):
     text = "{ mqtt: { listenBacklog: 2 }, traffic: { startSpread: 2s, publishers: { count: 6 } } }"
@@ -144,6 +145,7 @@ def test_a_run_ends_although_a_node_is_never_thawed():
     assert result.telemetry["sent_s"].max() < 10
 
 
+@pytest.mark.long
 @both
 @pytest.mark.parametrize("kind", ["freeze", "partition"])
 def test_raft_replaces_a_silent_leader_after_its_election_timeout(fidelity, kind):
@@ -224,6 +226,7 @@ def test_a_schedule_and_a_script_freeze_as_the_scenario_does(fidelity):
     assert story(stepped) == story(il.run(scenario(fidelity).set("faultSchedule", schedule))) == expected
 
 
+@pytest.mark.long
 @both
 @pytest.mark.parametrize("text, table", [(PLANT, "telemetry"), (GATEWAYS, "requests")], ids=["mqtt", "platform"])
 def test_a_freeze_that_never_comes_changes_nothing(fidelity, text, table):

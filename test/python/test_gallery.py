@@ -13,7 +13,6 @@ from test_doc import ROOT, load
 from test_own_code import python
 
 PROGRAMS = sorted((ROOT / "examples" / "gallery").glob("[a-z]*.*"))
-STUDIES = ("learner", "own_chaincode", "own_strategy", "sweep", "tune_batches")  # they make many runs
 
 
 def blocks_in(page, language):
@@ -22,9 +21,8 @@ def blocks_in(page, language):
     return [textwrap.dedent(block).rstrip("\n") + "\n" for block in found]
 
 
-@pytest.mark.parametrize("program", [
-    pytest.param(program, id=program.stem, marks=[pytest.mark.long] * (program.stem in STUDIES))
-    for program in PROGRAMS])
+@pytest.mark.long
+@pytest.mark.parametrize("program", PROGRAMS, ids=lambda program: program.stem)
 def test_a_program_of_the_gallery_prints_what_the_page_says_and_draws(program, tmp_path, monkeypatch):
     monkeypatch.setenv("PYTHONPATH", str(ROOT / "analysis"))
     if program.stem == "read_elsewhere":
@@ -38,6 +36,7 @@ def test_a_program_of_the_gallery_prints_what_the_page_says_and_draws(program, t
     assert f"gallery/{program.stem}.png" in section and (ROOT / "doc" / "gallery" / f"{program.stem}.png").is_file()
 
 
+@pytest.mark.long
 def test_the_first_scenario_of_the_page_on_own_parts_runs(tmp_path):
     (tmp_path / "plant.py").write_text(blocks_in("own-parts.rst", "python")[0])
     (tmp_path / "plant.yaml").write_text(blocks_in("own-parts.rst", "yaml")[0])

@@ -54,6 +54,8 @@ def test_large_messages_on_one_connection_take_turns(direction):
     assert ends[0] > 2 * alone and ends[1] - ends[0] < alone / 10
 
 
+@pytest.mark.long
+@pytest.mark.newest
 def test_the_manifest_names_the_loaded_release():
     class Info(ctypes.Structure):
         _fields_ = [("age", ctypes.c_int), ("number", ctypes.c_int), ("text", ctypes.c_char_p)]

@@ -34,6 +34,7 @@ def times(result, event):
 
 
 # From 15 to 30 s orderers 1 and 2 live, from 45 s on 1 and 5. They commit if they are a majority of the consenters.
+@pytest.mark.long
 @pytest.mark.parametrize("left_out, commits", [("nothing", [True, True]), ("remove-consenter", [False, False]),
                                                ("add-consenter", [True, False])])
 def test_the_shipped_ledger_commits_while_a_majority_of_its_consenters_lives(left_out, commits):

@@ -229,6 +229,7 @@ def test_rebuilding_gives_the_same_files(made_once, tmp_path):
     assert digests(out) == before
 
 
+@pytest.mark.long
 def test_terminal_shows_calipers_table(scenario, capfd):
     assert call("run", scenario, "--all") == 0
     lines = capfd.readouterr().out.splitlines()
@@ -298,6 +299,7 @@ def test_a_run_without_exported_blocks_is_made_anew_to_export_them():
     assert wanted.of_run(1) == wanted and wanted.of_run(2) == traces.Traces()
 
 
+@pytest.mark.long
 def test_a_run_with_both_has_the_sections_and_quantities_of_both(tmp_path, capsys):
     ledger = run_sweep(tmp_path, ONE)
     verification = run_sweep(tmp_path, "name: fake\n", out="verification")

@@ -35,6 +35,7 @@ CUT_OFF = {"timeLimit": "30s", "network": {"fidelity": "message", "link": {"rate
            "traffic": {"duration": "30s", "publishers": {"interval": "100ms", "payload": "1KB"}}}
 
 
+@pytest.mark.long
 def test_a_link_has_to_carry_what_is_published(quick):
     limit = il.find(devices(), RATE, LOSS, start="20kbps")
 
@@ -42,6 +43,7 @@ def test_a_link_has_to_carry_what_is_published(quick):
     assert limit.raised is None and "twice" not in str(limit)  # the rate is what was searched
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("scenario, key, start", [
     (devices(), RATE, "500bps"), (devices(gap=0.7), RATE, "8kbps"), (devices(gap=0.001, count=100), RATE, "8kbps"),
     (devices("sensor1", qos=1), RATE, "8kbps"), (devices("sensor1"), RATE, "8kbps"),
@@ -104,6 +106,7 @@ OUTAGE = {"network.fidelity": "message", "mqtt": {"bridgedBrokers": 2, "maxQueue
           "faults": [{"type": "link-down", "node": "broker", "at": "20s", "until": "50s"}]}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("scenario, key, start, kind, words", [
     (OUTAGE, "mqtt.maxQueuedMessages", 100, "queue", "queue for broker2, which overflows (mqtt.maxQueuedMessages)"),
     (OUTAGE, "publishers.count", 10, "queue", "queue for broker2, which overflows (mqtt.maxQueuedMessages)"),

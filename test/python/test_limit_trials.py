@@ -66,6 +66,7 @@ def test_a_round_is_shortened_only_as_far_as_its_faults_and_the_condition_allow(
     assert variants(scenario, "tps", condition).quick(100).changes.get("workload.rounds[create].txDuration") == seconds
 
 
+@pytest.mark.long
 def test_a_camera_that_sends_seldom_breaks_the_condition():
     """Its picture takes 1.7 s of each 20 s on the broker's link, so more than 5 % of the readings wait behind it."""
     scenario = {"network": {"link": {"rate": "100Mbps"}, "trunk": {"rate": "1Mbps"}}, "traffic": {
@@ -86,6 +87,7 @@ def test_a_tail_of_two_in_a_thousand_breaks_a_condition_on_one_in_a_thousand():
     assert il.find(scenario, COUNT, "p99.9 latency < 100ms", tries=1).value is None
 
 
+@pytest.mark.long
 def test_the_search_goes_on_where_packets_refute_the_message_level():
     """A radio that receives sends TCP's acknowledgements, which take none of its duty cycle at message level."""
     scenario = {"network.links": [{"nodes": ["subscriber1"], "rate": "1Mbps", "duty": 0.01}],
@@ -100,6 +102,7 @@ def test_the_search_goes_on_where_packets_refute_the_message_level():
     assert limit.tries["as_written"].sum() > 2
 
 
+@pytest.mark.long
 def test_a_round_is_also_checked_as_short_as_it_is_written():
     """Of 12 transactions, the last two wait for the timeout. In a long round, less than 5 % do."""
     scenario = ledger(**{"fabric.BatchTimeout": "2s", "fabric.BatchSize.MaxMessageCount": 10})
@@ -110,6 +113,7 @@ def test_a_round_is_also_checked_as_short_as_it_is_written():
     assert limit.value is None and limit.tries["p95_latency_s"][0] > 2
 
 
+@pytest.mark.long
 def test_a_slowly_growing_queue_fails_if_the_written_duration_would_break_the_condition(monkeypatch):
     """0.5 % too much adds 18 s in an hour, and only 60 ms in a trial. There is no time for a longer one here."""
     monkeypatch.setattr(limit_scenario, "WHOLE_CHECK", 0.0)
@@ -130,6 +134,7 @@ def sender(interval, qos=0, payload="100B", **more):
         "subscribers": {"qos": qos}}}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("scenario, capacity, words", [
     (sender(1, qos=1, **{"network.link.delay": "50ms"}), 20 / 0.1, "in-flight window of publisher1"),
     (sender(1, qos=1, **{"network.link.delay": "50ms", "mqtt.protocolVersion": 5, "mqtt.sendMaximum": 100}),
@@ -227,7 +232,8 @@ def draw_question(seed):
     return scenario, key, draw.choice([0.9, 0.95, 0.99]), draw.choice([1.0, 2.0])
 
 
-@pytest.mark.parametrize("seed", [3, *(pytest.param(seed, marks=pytest.mark.long) for seed in (1, 2, 4, 5))])
+@pytest.mark.long
+@pytest.mark.parametrize("seed", range(1, 6))
 def test_a_full_run_meets_the_condition_at_nine_tenths_of_the_limit_and_breaks_it_beyond(seed):
     scenario, key, share, bound = draw_question(seed)
 

@@ -59,6 +59,7 @@ def test_ten_tries_enclose_a_limit_also_if_guesses_are_wrong(pressure, decades):
         assert len(tries) <= 10 and under.load <= limit < over.load <= 1.05 * under.load, (limit, tries)
 
 
+@pytest.mark.long
 def test_a_queue_that_grows_fails_although_the_run_is_too_short_to_break_the_condition():
     limit = il.find(plant(), COUNT, "p95 latency < 60s")
 
@@ -69,6 +70,7 @@ def test_a_queue_that_grows_fails_although_the_run_is_too_short_to_break_the_con
     assert limit.result.telemetry["publisher"].nunique() == limit.value
 
 
+@pytest.mark.long
 def test_the_wait_at_a_broker_is_that_of_pollaczek_and_khinchine():
     """M/D/1: the mean wait is work * use / (2 * (1 - use)). It is as long as the work at a use of 2/3."""
     scenario = plant(**{"traffic.publishers.arrivals": "poisson", "traffic.duration": "100s",
@@ -77,12 +79,14 @@ def test_the_wait_at_a_broker_is_that_of_pollaczek_and_khinchine():
     assert_close(il.find(scenario, COUNT, f"mean latency < {2 * WORK}s", as_written=True), 2 / 3 / WORK)
 
 
+@pytest.mark.long
 def test_the_first_clause_that_breaks_sets_the_limit():
     limit = il.find(short_plant(), "publishers.count", "P99 latency ≤ 1 s AND broker cpu < 40 % and loss = 0")
 
     assert_close(limit, 0.4 / WORK)
 
 
+@pytest.mark.long
 def test_of_a_key_that_relieves_it_finds_the_least_value():
     limit = il.find(short_plant(**{COUNT: 100}), "interval", "p95 latency < 10s")
 
@@ -90,6 +94,7 @@ def test_of_a_key_that_relieves_it_finds_the_least_value():
     assert limit.beyond < limit.value and "key: traffic.publishers.interval" in str(limit)
 
 
+@pytest.mark.long
 def test_a_link_limits_and_the_broker_would_be_next():
     """A message of 1,024 B has 21 B of MQTT and 54 B of TCP, IP and PPP."""
     scenario = plant(**{"traffic.publishers.payload": "1KB", "traffic.duration": "12s",
@@ -103,6 +108,7 @@ def test_a_link_limits_and_the_broker_would_be_next():
     assert "the next bottleneck is the CPU of broker" in str(limit)
 
 
+@pytest.mark.long
 def test_the_window_of_qos_1_limits_to_its_size_each_round_trip():
     scenario = short_plant(**{"mqtt.qos": 1, "mqtt.mosquitto": "2.0.13", "mqtt.maxInflightMessages": 5,
                               "network.links": [{"nodes": ["subscriber1"], "delay": "100ms"}]})
@@ -120,6 +126,7 @@ def test_what_is_lost_is_late():
     assert_close(limit, 49)
 
 
+@pytest.mark.long
 def test_without_a_limit_it_says_what_would_be_full_first():
     scenario = short_plant(**{"mqtt.packetCost": "150us", "mqtt.deliveryCost": "100us"})
 
@@ -129,6 +136,7 @@ def test_without_a_limit_it_says_what_would_be_full_first():
     assert "CPU of broker" in str(limit) and int(str(limit).split()[-1]) == pytest.approx(1 / 250e-6, rel=0.1)
 
 
+@pytest.mark.long
 def test_too_little_throughput_asks_for_more_load():
     assert_close(il.find(short_plant(), COUNT, "throughput > 100 and p95 latency < 5s"), 1 / WORK)
 
@@ -148,6 +156,7 @@ def test_the_limit_of_a_ledger_is_that_of_longer_runs():
         assert (rows["latency_s"].quantile(0.95) < 6) == (factor < 1), limit.tries.to_string()
 
 
+@pytest.mark.long
 def test_a_round_that_reads_finds_as_many_assets_as_it_needs():
     scenario = ledger(hosts={"peer": {"speed": 0.03}})
     rounds = scenario["workload"]["rounds"]
@@ -158,6 +167,7 @@ def test_a_round_that_reads_finds_as_many_assets_as_it_needs():
     assert limit.value == 5 and (limit.result.transactions["round"] == "read").sum() == 5 * 12
 
 
+@pytest.mark.long
 def test_a_gateways_limit_of_calls_is_named():
     """A call waits for its block, so 10 calls at each of two gateways are enough for 20 transactions a block."""
     scenario = ledger(**{"fabric.BatchTimeout": "2s", "fabric.limits.gatewayService": 10,
@@ -169,12 +179,14 @@ def test_a_gateways_limit_of_calls_is_named():
     assert limit.kind == "queue" and "concurrency limit (10)" in limit.cause
 
 
+@pytest.mark.long
 def test_a_time_out_is_named_where_nothing_is_full():
     limit = il.find(ledger(**{"network.fidelity": "message"}), "fabric.BatchTimeout", "max latency < 2s")
 
     assert 2 / 1.05 - 0.12 < limit.value < 2 and limit.kind == "time-out" and "BatchTimeout" in limit.cause
 
 
+@pytest.mark.long
 def test_it_searches_a_parameter_of_a_device_in_python():
     async def worker(node, work=1):
         while True:
@@ -217,6 +229,7 @@ def folder(tmp_path):
     return tmp_path
 
 
+@pytest.mark.long
 def test_the_command_says_the_limit_writes_its_tries_and_keeps_them(folder):
     arguments = ("find", "plant.yaml", COUNT, "--while", "p95 latency < 1s")
 
@@ -256,6 +269,7 @@ def test_bad_input_is_one_line(folder, key, condition, words):
     assert code == 2 and said.count("\n") == 1 and words in said, said
 
 
+@pytest.mark.long
 def test_a_remedy_does_not_help_if_another_link_is_as_full():
     # The broker's link and the subscriber's have the same rate, and carry the same messages.
     scenario = {"network": {"fidelity": "message", "trunk": {"rate": "200kbps"}},

@@ -38,6 +38,7 @@ def test_use_is_the_rate_times_the_work(fidelity):
     assert 9 * 8 * 1099 / 2e6 < found["trunk", "switch"].busy < 21 * 8 * 1099 / 2e6
 
 
+@pytest.mark.long
 @FIDELITIES
 def test_one_thread_is_full_on_a_machine_that_has_room_and_its_queue_grows_by_the_excess(fidelity):
     found = uses(plant(250, **{"network.fidelity": fidelity, "hosts.broker.cores": 4}))

@@ -82,6 +82,7 @@ def test_each_point_of_a_sweep_has_its_time_also_when_the_sweep_is_read_back():
         "f.yaml:2: traffic.duration: the run ends earlier, at timeLimit: 86400s"]
 
 
+@pytest.mark.long
 def test_a_month_of_daily_readings_is_simulated_in_full_into_a_small_table():
     result = il.run({"network": {"fidelity": "message", "link": {"profile": "nb-iot"}}, "mqtt": {"keepAlive": "0s"},
                      "traffic": {"duration": "30d", "publishers": {"interval": "1d", "qos": 1}}})
@@ -127,6 +128,7 @@ def test_servers_that_are_seldom_idle_for_long_get_a_warning_before_the_run(text
     assert not _core.Scenario.parse(text + "\nresults: { interval: 1h }", "f.yaml").warnings
 
 
+@pytest.mark.long
 def test_reading_a_sweep_allocates_in_proportion_to_its_longest_list():
     counters = glob.glob("/usr/lib/*/libmemusage.so") + glob.glob("/usr/lib*/libmemusage.so")  # of glibc
     if not counters or "LD_PRELOAD" in os.environ:

@@ -31,6 +31,8 @@ def with_events(result, change):
     return Tables(result.folder)
 
 
+@pytest.mark.long
+@pytest.mark.newest
 @pytest.mark.parametrize("scenario, quantities", [
     (STORM, ["outage.lost", "outage.heard", "reconnect.wait", "reconnect.dropped"]),
     (FAILOVER, ["failover.election", "failover.resume"])], ids=["storm", "failover"])

@@ -105,6 +105,7 @@ def test_a_sweep_is_warned_once_if_some_of_its_points_are(tmp_path):
     assert "s.yaml:4: network.link.loss: not simulated: " in line
 
 
+@pytest.mark.long
 def test_no_shipped_scenario_is_warned():
     found = {path.name: omissions(il.Scenario.load(path)) for path in sorted(ROOT.glob("scenarios/*.yaml"))}
     assert len(found) > 40 and not any(found.values()), found

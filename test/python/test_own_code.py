@@ -81,6 +81,7 @@ def test_each_run_reads_the_modules_anew_and_keeps_them(folder):
     assert not {"plant", "helpers"} & sys.modules.keys() and str(folder) not in sys.path
 
 
+@pytest.mark.long
 def test_a_sweep_keeps_its_runs_until_a_module_changes(quick, folder, recwarn):
     def sweep():
         result = il.sweep(folder / "plant.yaml", {"devices.meter.parameters.period": ["1s", "2s"]}, out=folder / "out")
@@ -97,6 +98,7 @@ def test_a_sweep_keeps_its_runs_until_a_module_changes(quick, folder, recwarn):
     assert not [warning for warning in recwarn if "another build" in str(warning.message)]
 
 
+@pytest.mark.long
 def test_keep_does_not_keep_runs_of_other_code(quick, folder):
     il.sweep(folder / "plant.yaml", out=folder / "out")
     edit(folder / "helpers.py", "1", "2")
@@ -104,6 +106,7 @@ def test_keep_does_not_keep_runs_of_other_code(quick, folder):
     assert set(il.sweep(folder / "plant.yaml", out=folder / "out", keep=True).devices["reading"]) == {2}
 
 
+@pytest.mark.long
 def test_the_same_seed_gives_the_same_files_in_other_processes(quick, folder):
     tables = [il.sweep(folder / "plant.yaml").devices for _ in range(3)]  # a set of texts has its order, too
 
@@ -134,6 +137,7 @@ print(*study.devices["value"])
 """
 
 
+@pytest.mark.long
 def test_a_sweep_of_a_scripts_own_objects_is_made_anew_when_they_or_their_globals_change(tmp_path):
     def sweep(factor):
         said, complaint = python("script.py", str(factor), cwd=tmp_path).communicate()
@@ -152,6 +156,7 @@ def test_a_sweep_of_a_scripts_own_objects_is_made_anew_when_they_or_their_global
     assert "5 * FACTOR" in next((tmp_path / "out").glob("0001*/run1/code/script.py")).read_text()
 
 
+@pytest.mark.long
 def test_a_script_may_run_the_scenario_that_names_it(folder):
     (folder / "plant.py").write_text(PLANT + "import iotledger as il\n"
                                      "print(len(il.run('plant.yaml').devices), len(il.sweep('plant.yaml').devices))\n")
@@ -192,6 +197,7 @@ def test_a_module_that_does_not_compile_shows_its_line(folder):
     assert code == 2 and 'helpers.py", line 1' in complaint and "SyntaxError" in complaint
 
 
+@pytest.mark.long
 def test_the_command_shows_a_workers_traceback_once_and_what_was_printed(quick, folder):
     (folder / "plant.py").write_text(PLANT + "        print('so far')\n        raise ValueError('no reading')\n")
     _, complaint, code = call("run", "plant.yaml", "--set", "sweep.repetitions=2", cwd=folder)
@@ -322,6 +328,7 @@ ENDLESS = {
 }
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("scenario", ENDLESS.values(), ids=ENDLESS)
 def test_an_interrupt_ends_a_run_that_would_last(scenario, tmp_path):
     process = python("-c", textwrap.dedent(f"""
@@ -386,6 +393,7 @@ def test_memory_is_flat_over_hundreds_of_runs(folder):
     assert not complaint and late - early < 1_000_000  # 2 kB a run; each takes a hundred times as much
 
 
+@pytest.mark.long
 def test_a_named_module_in_the_current_folder_goes_before_an_installed_one_and_no_other_does(tmp_path):
     (tmp_path / "test.py").write_text("import colorsys, helpers\n"
                                       "async def meter(node): node.record(reading=helpers.READING)\n")

@@ -12,6 +12,8 @@ from iotledger._store import parquet
 from iotledger._store.manifest import ResultError
 from pandas.testing import assert_frame_equal
 
+pytestmark = [pytest.mark.long, pytest.mark.newest]
+
 LEDGER = """
 name: fake-ledger
 fabric: {channels: 1}

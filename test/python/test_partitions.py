@@ -173,6 +173,7 @@ def test_a_schedule_cuts_one_direction_between_two_groups():
     assert story(result) == story(run("message", cut("broker", oneWay=True, **{"from": "field"})))
 
 
+@pytest.mark.long
 @both
 def test_a_leader_without_a_majority_steps_down(fidelity):
     result = il.run(il.Scenario.parse("""

@@ -15,6 +15,8 @@ import pytest
 from iotledger import cli
 from test_answer import check_shipped
 
+pytestmark = pytest.mark.long
+
 ALL = sorted((Path(__file__).resolve().parents[2] / "scenarios").glob("*.yaml"))
 LEDGERS = [path for path in ALL if path.stem.startswith(("fabric-", "bft-"))]
 SCENARIOS = [path for path in ALL if path not in LEDGERS]
@@ -192,7 +194,6 @@ def recorded(tmp_path_factory):
 
 
 @pytest.mark.parametrize("path", SCENARIOS, ids=lambda path: path.stem)
-@pytest.mark.long
 def test_a_recording_of_every_scenario_has_nothing_malformed(path, tmp_path):
     scenarios = small_points(path)
     results = [il.run(scenario, out=tmp_path / str(number), pcap="broker") for number, scenario in enumerate(scenarios)]
@@ -217,7 +218,6 @@ def test_a_recording_of_every_scenario_has_nothing_malformed(path, tmp_path):
 
 # On TCP alone: what TLS carries, tshark cannot read.
 @pytest.mark.parametrize("path", LEDGERS, ids=lambda path: path.stem)
-@pytest.mark.long
 def test_a_recording_of_every_ledger_has_nothing_malformed(path, tmp_path):
     scenario = il.Scenario.load(path)
     axes = {key: values[0] for key, values in scenario.axes.items()}

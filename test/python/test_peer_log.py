@@ -167,6 +167,8 @@ def test_durations_are_gos(read, written, seconds):
     assert list(read(call(1, written)).calls["duration_s"]) == [pytest.approx(seconds)]
 
 
+@pytest.mark.long
+@pytest.mark.newest
 @pytest.mark.parametrize("last", [call(2, "1m16.25s"), call(2, "6.25ms"), chaincode(2, "basic", "abc", 12),
                                   as_logfmt(call(2, "6.25ms").rstrip())], ids=["minutes", "ms", "chaincode", "logfmt"])
 def test_a_cut_last_line_is_right_or_ignored(read, last):

@@ -171,6 +171,8 @@ def test_an_end_that_two_keys_have_is_refused(tmp_path):
         result.plot("latency", by="qos")
 
 
+@pytest.mark.long
+@pytest.mark.newest
 @pytest.mark.parametrize("archive", sorted(ROOT.glob("test/released/*/stored.tar.xz")), ids=lambda at: at.parent.name)
 def test_results_of_releases_are_drawn(archive, tmp_path):
     with tarfile.open(archive) as stored:

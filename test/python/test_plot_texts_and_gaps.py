@@ -34,6 +34,8 @@ def transactions(label):
             "VALID,100,10,10" for number in range(3)]
 
 
+@pytest.mark.long
+@pytest.mark.newest
 @pytest.mark.parametrize("axes", [{}, {"a.topic": ["$x$", "$_$"], "b.$k$": ["$^$", "_$^$"]}])
 def test_pictures_have_labels_and_swept_values_as_written(tmp_path, monkeypatch, axes):
     drawn, write = [], png.write

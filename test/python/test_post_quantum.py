@@ -216,6 +216,7 @@ def test_a_board_takes_the_published_times_of_its_curves():
     assert found == pytest.approx((211 + 216 + 3 * 310 + 95.7) / 1000, rel=0.02)
 
 
+@pytest.mark.long
 def test_which_handshake_is_faster_depends_on_the_link_and_the_board_as_the_page_says():
     classical = alone(CLASSICAL)
     assert alone(HYBRID) - classical == pytest.approx(0.14, abs=0.03)

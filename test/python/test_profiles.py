@@ -79,6 +79,7 @@ def test_speed_scales_the_costs_of_a_broker_profile():
     assert busy(0.2) == pytest.approx(5 * busy(1), rel=0.01)
 
 
+@pytest.mark.long
 def test_a_sweep_over_boards_is_warned_before_it_runs(tmp_path, capsys):
     path = tmp_path / "s.yaml"
     path.write_text(yaml.safe_dump({**TRAFFIC, "sweep": {

@@ -33,6 +33,7 @@ def script(source, cwd):
     return said
 
 
+@pytest.mark.long
 def test_runs_in_threads_write_what_they_write_alone_while_another_thread_reads_scenarios(tmp_path):
     assert script("""
         from concurrent.futures import ThreadPoolExecutor
@@ -50,6 +51,7 @@ def test_runs_in_threads_write_what_they_write_alone_while_another_thread_reads_
         """, tmp_path) == "True\n"
 
 
+@pytest.mark.long
 def test_a_thread_reads_no_scenario_while_a_run_is_within_ns3(tmp_path):
     """The run stops in the middle of its work, where it writes a long table into a pipe that is full."""
     assert script("""
@@ -88,6 +90,7 @@ def test_another_thread_may_listen_to_a_run_and_pause_it(tmp_path):
         """, tmp_path) == "True True\n"
 
 
+@pytest.mark.long
 def test_a_run_may_begin_while_another_thread_imports_its_parts(tmp_path):
     (tmp_path / "slow.py").write_text("import sys\nsys.importing.set()\nsys.begun.wait(0.5)\n"
                                       "async def meter(node):\n    node.record(value=1)\n")
@@ -101,6 +104,7 @@ def test_a_run_may_begin_while_another_thread_imports_its_parts(tmp_path):
         """, tmp_path) == "30\n"
 
 
+@pytest.mark.long
 def test_results_from_a_process_pool_outlive_it(tmp_path):
     assert script("""
         from concurrent.futures import ProcessPoolExecutor
@@ -128,6 +132,7 @@ def test_a_pickled_result_has_files_of_its_own_unless_they_are_kept_anyway(tmp_p
     assert pickle.loads(pickle.dumps(il.run(PLANT, out=tmp_path))).folder == tmp_path
 
 
+@pytest.mark.long
 def test_files_in_the_current_folder_replace_no_module_but_scenarios_may_name_them(tmp_path):
     for name in ("platform", "queue", "json", "bottleneck", "yaml"):  # pandas looks for a package `bottleneck`
         (tmp_path / f"{name}.py").write_text("async def meter(node):\n    node.record(value=1)\n")

@@ -188,6 +188,7 @@ def test_a_reading_counts_once_however_many_receive_it():
     assert mean(result, "energy.publisher.reading") == pytest.approx(2.7 * 10, rel=0.02)  # every 10 s
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("most_rows", [5, 1000])
 def test_readings_are_counted_without_reading_their_table_again(monkeypatch, most_rows):
     result = il.run(plant(hosts={"publisher": {"profile": "raspberry-pi-4"}}, subscribers=3, count=4))
@@ -214,6 +215,7 @@ def test_joules_of_an_operation_are_of_all_rows_of_long_tables(tmp_path, monkeyp
     assert found["energy.device.operation"] == pytest.approx(joules.sum() / len(result.operations))
 
 
+@pytest.mark.long
 def test_joules_of_a_transaction_are_those_of_the_workload():
     scenario = il.Scenario.load(ROOT / "scenarios" / "fabric-quickstart.yaml").set("workload.maxTxNumber", 10)
     scenario.set("network.links", [{"nodes": "client*", "profile": "lte-m"}]).set("workload.maxTxDuration", "2s")
@@ -224,6 +226,7 @@ def test_joules_of_a_transaction_are_those_of_the_workload():
     assert mean(result, "energy.client.transaction.radio") > 0
 
 
+@pytest.mark.long
 def test_terminal_and_report_have_joules_only_where_there_are_figures(tmp_path, capsys):
     for name, link in (("wire", "none"), ("radio", "nb-iot")):
         (tmp_path / f"{name}.yaml").write_text(yaml.safe_dump(plant({"profile": link})))

@@ -9,7 +9,7 @@ import shutil
 import iotledger as il
 import pytest
 
-from random_scenarios import results, scenarios, trial, worker
+from random_scenarios import results, scenarios, trial, varied, worker
 from random_scenarios.draw import to_yaml
 from random_scenarios.shrink import shrink
 
@@ -43,9 +43,12 @@ def test_a_number_stands_for_one_valid_scenario(number):
 
 
 # SECURED has the sections and tables of PLATFORM.
+@pytest.mark.long
 @pytest.mark.parametrize("text, thorough", [(FLOOD, True), (PLATFORM, False), (LEDGER, True), (SECURED, True)],
                          ids=["flood", "platform", "ledger", "secured"])
-def test_nothing_is_wrong_with_an_ordinary_run(text, thorough):
+def test_nothing_is_wrong_with_an_ordinary_run(text, thorough, monkeypatch):
+    monkeypatch.setattr(varied, "SHARE", text == FLOOD)  # one of them also gets a sensitivity analysis
+
     assert trial.find_fault(text, thorough) == ""
 
 
@@ -83,6 +86,7 @@ def test_a_table_that_does_not_hold_together_is_seen(text, table, line, column, 
     assert fault in "\n".join(results.find_faults(tmp_path, scenario, end))
 
 
+@pytest.mark.long
 def test_a_commit_event_may_overtake_the_acknowledgement_and_the_stages_still_add_up():
     text = """
     fabric: {orderers: 1, gossip: {aliveExpirationTimeout: 250s}}
@@ -100,6 +104,7 @@ def test_a_commit_event_may_overtake_the_acknowledgement_and_the_stages_still_ad
     assert found.loc[["a.endorse", "a.submit", "a.commit"], "mean"].sum() == pytest.approx(found.loc["a.latency", "mean"])
 
 
+@pytest.mark.long
 def test_a_run_whose_time_stands_still_does_not_end(tmp_path):
     (tmp_path / "stuck.py").write_text("async def spin(node):\n    await node.sleep(1)\n    while True:\n        pass\n")
     (tmp_path / "stuck.yaml").write_text("devices: {meter: {program: 'stuck:spin'}}", encoding="utf-8")
@@ -109,6 +114,7 @@ def test_a_run_whose_time_stands_still_does_not_end(tmp_path):
     assert ending.fault.startswith("does not end: in 4 s of CPU time")
 
 
+@pytest.mark.long
 def test_a_run_that_advances_for_too_long_is_given_up_without_a_fault(tmp_path):
     path = tmp_path / "long.yaml"
     path.write_text("{network: {fidelity: message}, traffic: {duration: 30d, publishers: {interval: 10ms}}}")
@@ -133,6 +139,7 @@ def test_what_a_fault_does_not_need_is_taken_away():
     assert least == {"b": [{"d": 3}]}
 
 
+@pytest.mark.long
 def test_the_key_of_a_topic_whose_registration_timed_out_is_not_on_the_ledger():
     result = il.run({"keyVerification": {"protocol": "sscp", "topics": {"count": 3, "subscribersPerTopic": "all"},
                                          "operationTimeout": "1ms", "announceInterval": "100000s",

@@ -100,6 +100,7 @@ def test_aws_iot_core_tolerates_the_bursts_of_a_bucket_of_5_s(sent, measured):
     assert tolerant == pytest.approx(measured, rel=0.15)
 
 
+@pytest.mark.long
 def test_find_names_the_limit(quick, tmp_path):
     limit = il.find(load({"deliveries": 10}, 2, "200ms", "10s"), "traffic.publishers.count", "loss < 20%",
                     out=tmp_path)

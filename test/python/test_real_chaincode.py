@@ -19,6 +19,8 @@ from iotledger import cli
 from iotledger._subjects import chaincode_times
 from test_doc_commands import commands_in
 
+pytestmark = pytest.mark.long
+
 ROOT = Path(__file__).resolve().parents[2]
 MODULES = ROOT / "build" / "chaincode" / "node_modules"
 needs_node = pytest.mark.skipif(not (MODULES.is_dir() and shutil.which("node")), reason="needs Node.js and fabric-shim")
@@ -220,7 +222,6 @@ def test_the_meters_show_their_hot_key_and_their_clock(examples):
 
 
 @needs_node
-@pytest.mark.long
 def test_the_commands_of_the_page_work_in_turn_with_its_one_scenario(examples, tmp_path, monkeypatch, capsys):
     page = (ROOT / "doc" / "chaincode.rst").read_text(encoding="utf-8")
     scenario, = re.findall(r"code-block:: yaml\n\n((?:   .*\n)+)", page)

@@ -15,6 +15,8 @@ from iotledger._subjects import reconnects
 from iotledger.reproduce import storm
 from iotledger._subjects.tables import Tables
 
+pytestmark = pytest.mark.long
+
 DELAY = 0.005  # [s] of every client's link
 BACK = 1 + 5 * DELAY  # [s] the reset, mqtt.reconnectDelay, SYN and its answer, CONNECT and CONNACK
 SIGNATURE = 898.49e-6  # [s] with RSA-2048, profiles/x86-server.yaml

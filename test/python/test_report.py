@@ -247,6 +247,8 @@ def test_pictures_hold_neither_date_nor_program(swept):
         assert b"tEXt" not in data and b"tIME" not in data and b"atplotlib" not in data
 
 
+@pytest.mark.long
+@pytest.mark.newest
 def test_rebuilding_gives_the_same_files(tmp_path):
     # Keys in another order than that of the alphabet, which is the manifest's.
     out = run_sweep(tmp_path, "sweep: {network.link.delay: [0ms, 5ms], keyVerification.devices: [3, 10]}\n")

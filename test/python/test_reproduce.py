@@ -95,6 +95,7 @@ def test_the_table_counts_what_holds():
     assert "+100.0 %" in text.getvalue()
 
 
+@pytest.mark.long
 def test_the_plot_is_the_same_every_time(tmp_path):
     found = operations(**ALL)
     rows = mqtt.compare(mqtt.read_published(), found)

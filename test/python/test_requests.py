@@ -52,6 +52,7 @@ def test_of_requests_that_all_failed_there_is_no_latency(tmp_path):
     assert not (tmp_path / "latency.png").exists()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("version, codes", [("2.4", {"RESPONSE_NOT_FOUND"}), ("2.5", set())])
 def test_a_read_from_a_peer_that_lags_is_named(version, codes):
     """Up to Fabric 2.4.8 a gateway takes its own peer's height from gossip, and may prefer another peer."""

@@ -57,6 +57,7 @@ def test_find_refuses_the_rate_of_a_cell():
         il.find(in_cell({"rate": "6Mbps"}), "wifi.hall.rate", "p95 latency < 5ms")
 
 
+@pytest.mark.long
 def test_find_warns_of_the_burst_allowance(quick):
     limit = il.find(load({"deliveries": 10}, 2, "200ms", "10s"), "traffic.publishers.count", "loss < 20%")
 
@@ -67,6 +68,7 @@ def test_find_names_stations_out_of_range():
     assert "never associated" in il.find(in_cell({"radius": 1000}), "wifi.hall.radius", "loss < 1%", tries=1).cause
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("scenario, words", [
     (load({"publishes": 10, "action": "delay"}), "mqtt.rateLimit.publishes"),
     (in_cell({"rate": "6Mbps", "layout": "ring", "radius": 80}, {"count": 4, "payload": "1000B", "interval": "10ms"}),
@@ -77,6 +79,7 @@ def test_the_bottleneck_need_not_be_saturated(scenario, words):
     assert words in bottleneck and not bottleneck.startswith("none")
 
 
+@pytest.mark.long
 def test_reports_and_comparisons_hide_passwords(tmp_path, capsys):
     for name in "ab":
         users = [{"name": "u", "password": f"MADEUP: '{name}", "nodes": "*"}]

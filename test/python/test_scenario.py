@@ -125,6 +125,7 @@ def test_text_and_dicts_include_files_as_a_file_does(tmp_path, monkeypatch):
         assert int(scenario.get("keyVerification.devices")) == 7
 
 
+@pytest.mark.long
 def test_own_axes_take_the_place_of_the_scenarios(quick, tmp_path):
     scenario = il.Scenario.parse("keyVerification: { rounds: 1 }\nsweep: { keyVerification.devices: [3, 5] }")
     study = il.sweep(scenario, {"network.link.delay": ["1ms", "2ms"], "keyVerification.devices": numpy.array([4])}, 2)
@@ -196,6 +197,7 @@ def test_a_run_replaces_an_older_one_and_nothing_else(tmp_path):
     assert mine.read_text(encoding="utf-8") == "mine"
 
 
+@pytest.mark.long
 def test_a_run_replaces_others_results_only_when_asked(tmp_path):
     scenario = il.Scenario.parse(SMALL).set("keyVerification.rounds", 1)
     il.run(scenario, out=tmp_path, pcap="broker")
@@ -214,6 +216,7 @@ def test_a_run_replaces_others_results_only_when_asked(tmp_path):
         assert there == listed
 
 
+@pytest.mark.long
 def test_results_of_every_scenario_are_known_as_its_own(tmp_path):
     for number, path in enumerate(sorted(SCENARIOS.glob("*.yaml"))):
         text = il.Scenario.load(path).to_yaml()

@@ -34,6 +34,7 @@ def test_the_schema_is_that_of_the_program():
     jsonschema.Draft7Validator.check_schema(VALIDATOR.schema)
 
 
+@pytest.mark.long
 def test_every_shipped_scenario_and_example_is_valid():
     found = {path.name: complaints(path.read_text(encoding="utf-8")) for path in [*FILES, new_scenario.FIRST]}
 

@@ -37,6 +37,7 @@ def factors_of(name, with_energy=False, **settings):
     return scenario, variants.choose(Catalog(scenario), {}, False, with_energy)
 
 
+@pytest.mark.long
 def test_a_latency_made_of_a_link_delay_is_linear_in_it_and_equals_that_of_a_separate_run(tmp_path, capfd):
     scenario = saved(tmp_path, {**SENSORS, "sweep": {"traffic.publishers.payload": ["200B", "1KB"]}})
     arguments = ["sensitivity", scenario, "--vary", "link.delay", "--vary", "broker.speed=0.5", "--vary",
@@ -69,6 +70,8 @@ def test_a_latency_made_of_a_link_delay_is_linear_in_it_and_equals_that_of_a_sep
     assert len(runs) == 12 and runs == {path: path.stat().st_mtime_ns for path in runs}
 
 
+@pytest.mark.long
+@pytest.mark.newest
 def test_a_lone_transaction_waits_for_the_whole_batch_timeout(quick):
     ledger = {"network": {"fidelity": "message"}, "crypto": {"execution": "real"},
               "fabric": {"organizations": 1, "orderers": 1, "BatchTimeout": "2s"},
@@ -86,6 +89,7 @@ def test_a_lone_transaction_waits_for_the_whole_batch_timeout(quick):
     assert "crypto.execution=modelled" in study.text and "trust:" in study.text
 
 
+@pytest.mark.long
 def test_the_battery_life_of_a_listening_radio_follows_the_power_in_its_profile(quick):
     """wifi.yaml has 231 mW for the radio, and esp32.yaml 99 mW for the idle chip."""
     sensors = {**SENSORS, "answer": ["mean battery life"], "network": {"fidelity": "message", "link": "wifi"},
@@ -100,6 +104,7 @@ def test_the_battery_life_of_a_listening_radio_follows_the_power_in_its_profile(
     assert not study.measure and not study.need_not_measure  # one run tells nothing from chance
 
 
+@pytest.mark.long
 def test_a_variant_that_fails_or_loses_everything_does_not_end_the_study(quick):
     async def sensor(node: il.Node, size: int) -> None:
         await node.publish("t", size=100 // size, qos=1)
@@ -142,6 +147,7 @@ def test_a_success_rate_is_judged_by_its_failures():
     assert effects.smallest_change(success, 0.99, 0.05) == pytest.approx(0.0005)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name, settings, present, absent", [
     ("quickstart", {}, "hosts.device.speed keyVerification.payload", "network.link.loss mqtt.keepAlive"),
     ("caliper", {}, "fabric.costFactors.commit workload.rounds[*].rateControl.opts.transactionLoad", "slots broker"),

@@ -65,6 +65,7 @@ def test_a_wrong_short_form_is_refused_with_its_line(line, error):
         il.Scenario.parse(f"devices: {{ meter: {{ count: 2 }} }}\n{line}\n")
 
 
+@pytest.mark.long
 def test_a_sweep_over_the_number_of_organizations_has_a_numeric_axis():
     result = il.sweep({**LEDGER, "fabric.policy": "ALL", "sweep": {"fabric.organizations": [1, 2, 10]}}, jobs=1)
 
@@ -86,6 +87,7 @@ def test_short_forms_can_be_set_and_then_changed_in_part():
     assert [devices[name]["count"] for name in ("de", "fr", "pl", "monitor")] == [4] * 4
 
 
+@pytest.mark.long
 def test_find_searches_the_number_of_organizations(quick):
     scenario = {**LEDGER, "fabric.organizations": 2, "fabric.policy": "ALL"}
     bound = il.run({**scenario, "fabric.organizations": 3}).transactions["latency_s"].max() + 1e-6
@@ -164,6 +166,7 @@ def test_the_organization_of_a_group_is_checked_at_each_point():
         {"devices.meter": {"organization": "Org3"}}).core.warnings[0]
 
 
+@pytest.mark.long
 def test_the_cold_chain_anchors_every_tenth_reading_and_failures_name_the_organization(tmp_path):
     small = [word for group in ("de", "fr", "pl") for word in ("--set", f"devices.{group}.count=10")]
 
@@ -213,6 +216,7 @@ def test_other_keys_of_several_groups_keep_their_proportions_or_their_common_val
         Key.of(scenario, "publishers.interval")
 
 
+@pytest.mark.long
 def test_find_scales_several_groups_in_proportion(quick):
     limit = il.find(plant((30, "1s"), (10, "500ms")), "traffic.publishers[*].count", "p95 latency < 1s", jobs=1)
 

@@ -40,6 +40,8 @@ def test_timestamps_and_the_placeholder_count_from_the_date(tmp_path, written, m
         [row["submit_s"]] * 2, abs=0.05)
 
 
+@pytest.mark.long
+@pytest.mark.newest
 def test_dates_are_texts_in_stored_results_and_can_be_swept(tmp_path, capsys):
     (tmp_path / "s.yaml").write_text(
         "network: { fidelity: message }\nfabric: { organizations: 1, orderers: 1, chaincode: key-value }\n"

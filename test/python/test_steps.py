@@ -21,6 +21,7 @@ def tables(result):
     return {path.name: path.read_bytes() for path in result.folder.glob("*.csv")}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("scenario", [PLANT, LEDGER, {"keyVerification": {"devices": 5, "rounds": 3}}])
 def test_steps_change_no_result(scenario):
     steps = 0
@@ -76,6 +77,7 @@ def test_a_callback_hears_what_the_table_has_and_may_pause():
     assert [trace.time for trace in heard] == list(rows["received_s"])
 
 
+@pytest.mark.long
 def test_every_trace_source_connects_and_has_the_values_that_it_names():
     async def meter(node):
         await node.publish("a")

@@ -97,6 +97,7 @@ def test_a_stop_ends_a_freeze_and_misses_a_node_that_is_down():
     assert result.telemetry["outcome"].iloc[-1] == "ok"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("node, fabric", [("leader", {"OrdererType": "BFT", "orderers": 4}), ("peer1.org2", {}),
                                           ("orderer1", {"OrdererType": "solo", "orderers": 1})])
 def test_fabric_ends_on_sigterm_as_in_a_crash(node, fabric):
@@ -146,6 +147,7 @@ def test_a_stopped_reader_is_replaced_at_the_next_heartbeat_and_a_crashed_one_af
     assert "; 0 more than once" in events(stopped, "records-read")["detail"].item()
 
 
+@pytest.mark.long
 def test_the_shipped_scenario_gains_by_a_stop_only_in_the_queue(quick, tmp_path):
     result = il.sweep(il.Scenario.load(SHIPPED), out=tmp_path, jobs=1)
 

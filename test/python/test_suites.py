@@ -1,20 +1,13 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The lists by which tools/test.sh moves tests to another suite, or leaves them out of one, name existing tests."""
+"""The lists that move tests to another suite, or leave them out of one, name existing tests."""
 
 import fnmatch
 import subprocess
 from pathlib import Path
 
-import pytest
-
 ROOT = Path(__file__).resolve().parents[2]
-
-
-def read_list(name):
-    script = f'root=$1; source "$root/tools/test.sh"; printf "%s\\n" "${{{name}[@]}}"'
-    return subprocess.check_output(["bash", "-c", script, "-", ROOT], text=True).splitlines()
 
 
 def list_cpp_tests():
@@ -29,12 +22,15 @@ def list_cpp_tests():
                 suite = name
 
 
-@pytest.mark.parametrize("name", ["long_tests", "not_sanitized"])
-def test_every_pattern_matches_a_cpp_test(name):
+def test_every_pattern_of_the_long_tests_matches_a_cpp_test():
     tests = list(list_cpp_tests())
+    patterns = [line for line in (ROOT / "test" / "long-tests.txt").read_text().splitlines() if line[0] != "#"]
 
-    assert [pattern for pattern in read_list(name) if not fnmatch.filter(tests, pattern)] == []
+    assert [pattern for pattern in patterns if not fnmatch.filter(tests, pattern)] == []
 
 
 def test_every_file_that_newest_leaves_out_exists():
-    assert [name for name in read_list("not_newest") if not (ROOT / f"test/python/test_{name}.py").exists()] == []
+    script = 'root=$1; source "$root/tools/test.sh"; echo "${not_newest[@]}"'
+    names = subprocess.check_output(["bash", "-c", script, "-", ROOT], text=True).split()
+
+    assert names and [name for name in names if not (ROOT / f"test/python/test_{name}.py").exists()] == []

@@ -52,6 +52,8 @@ def test_columns_are_those_of_the_standard_library(tmp_path):
         assert row[column] == pytest.approx(cuts[share - 1], rel=1e-12)
 
 
+@pytest.mark.long
+@pytest.mark.newest
 def test_a_part_of_a_long_table_tells_percentiles_and_all_rows_tell_the_rest(tmp_path, monkeypatch):
     monkeypatch.setattr(tables, "MOST_ROWS", 10_000)
     monkeypatch.setattr(tables, "CHUNK", 3_000)
@@ -95,6 +97,8 @@ def write_long_tables(folder):
         (folder / f"{name}.csv").write_text("".join(lines), encoding="utf-8")
 
 
+@pytest.mark.long
+@pytest.mark.newest
 def test_of_long_tables_all_rows_are_counted_wherever_numbers_are_shown(tmp_path, monkeypatch, capsys):
     write_long_tables(tmp_path)
 
@@ -238,6 +242,8 @@ def test_rows_are_the_same_for_any_order_of_operations(tmp_path):
     pandas.testing.assert_frame_equal(first, summarise(tmp_path, rows), check_exact=True)
 
 
+@pytest.mark.long
+@pytest.mark.newest
 def test_summary_file_has_a_row_for_each_point_and_quantity(swept_once):
     found = pandas.read_csv(swept_once / "summary.csv")
     assert list(found.columns) == [

@@ -112,6 +112,7 @@ def test_cells_with_line_ends_survive_the_merge(tmp_path, monkeypatch, block):
                                           ["7", "x, y", *rows[2]]]
 
 
+@pytest.mark.long
 def test_files_are_the_same_whatever_the_number_of_jobs(swept_once, tmp_path):
     one = digests(run_sweep(tmp_path, TWO_AXES, jobs=1, out="one"))
     two = digests(swept_once)  # with two jobs
@@ -239,6 +240,7 @@ OTHERS = [TWO_AXES.replace("[3, 10]", "[10]"), TWO_AXES.replace("[3, 10]", "[3, 
           "name: fake-sweep\n"]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("other", OTHERS)
 def test_results_of_another_scenario_stay_unless_they_may_go(quick, tmp_path, other):
     out = run_sweep(tmp_path, TWO_AXES)
@@ -375,6 +377,7 @@ def test_peak_memory_is_that_of_the_run_and_not_of_its_parent(quick, tmp_path, m
     assert facts["eventsExecuted"] == 30 and facts["simulatedSeconds"] == 1.5
 
 
+@pytest.mark.long
 def test_progress_tells_how_much_time_a_long_run_has_simulated(quick, tmp_path, monkeypatch):
     monkeypatch.setattr(progress, "QUIET_SECONDS", 0.0)
     said = io.StringIO()

@@ -14,8 +14,9 @@ LOSSES = sorted(RECORDED.loc[RECORDED["pattern"] == "sparse", "loss_percent"].un
 MISSED = {("busy", 1.0): ["acknowledgement p50"]}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("loss", LOSSES)
-@pytest.mark.parametrize("pattern", ["sparse", pytest.param("busy", marks=pytest.mark.long)])
+@pytest.mark.parametrize("pattern", ["sparse", "busy"])
 def test_messages_take_as_long_as_over_a_real_machines_tcp(pattern, loss):
     """Median and 95th percentile, within 20 %."""
     missed = [row.item for row in tcp.compare(RECORDED, pattern, loss) if not row.holds]

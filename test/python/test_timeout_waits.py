@@ -44,6 +44,7 @@ def with_timeouts(scenario, key, timeouts, run=il.run):
     return short, long
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("fidelity", ["message", "packet"])
 @pytest.mark.parametrize("keep_alive", ["20min", "45s"])  # pings go on while the run waits
 def test_a_lost_message_leaves_the_power_of_its_sensor_as_it_is(fidelity, keep_alive):
@@ -135,6 +136,7 @@ def test_a_wait_for_a_provider_that_never_registers_does_not_count():
     assert short["energy.application.request"] == pytest.approx(long["energy.application.request"], rel=0.02)
 
 
+@pytest.mark.long
 def test_partitions_leave_out_the_same_time():
     bridged = {**SENSOR, "mqtt": {"keepAlive": "20min", "bridgedBrokers": 2},
                "network": {**SENSOR["network"], "topology": {"type": "star"}, "trunk": {"delay": "100ms"},

@@ -131,6 +131,7 @@ def test_each_transaction_waits_for_what_is_left_of_the_batch_timeout(fidelity):
     assert first.spans.query("kind == 'disk'")["duration_s"].min() >= 440e-6  # a sync, by default
 
 
+@pytest.mark.long
 @FIDELITIES
 def test_under_load_a_transaction_passes_the_times_of_its_own_row_and_block(fidelity):
     result = il.run(ledger(fidelity, 120, 2000, {"BatchSize": {"MaxMessageCount": 7}}))
@@ -144,6 +145,7 @@ def test_under_load_a_transaction_passes_the_times_of_its_own_row_and_block(fide
         assert set(re.findall(r"block (\d+)", " ".join(path.spans["subject"]))) == {str(row["block"])}
 
 
+@pytest.mark.long
 @FIDELITIES
 def test_under_load_a_message_passes_the_times_of_its_own_row(fidelity):
     scenario = telemetry(fidelity, {"loss": 0.02}, {"count": 5, "interval": "10ms"},
@@ -328,11 +330,13 @@ def check_commands_of_report(result, names):
         assert f"iot-ledger trace . --id {name}:{rows['latency_s'].idxmax()}" in commands
 
 
+@pytest.mark.long
 def test_the_report_has_the_command_for_the_slowest_rows_of_each_table(study, requests):
     check_commands_of_report(il.Result(study), ["deliveries", "publishes"])
     check_commands_of_report(requests, ["requests"])
 
 
+@pytest.mark.long
 def test_the_commands_of_the_report_count_unfinished_messages(quick, tmp_path):
     (tmp_path / "endless.py").write_text(
         "async def meter(node):\n    while True:\n        await node.publish('t', size=50, qos=1)\n", encoding="utf-8")
@@ -435,6 +439,8 @@ def test_a_lost_message_has_no_path():
         il.trace(result, f"telemetry:{result.telemetry.index[-1]}")
 
 
+@pytest.mark.long
+@pytest.mark.newest
 def test_the_command_of_the_report_traces_its_slowest_row(tmp_path):
     scenario = telemetry("message", sweep={"network.link.delay": ["10ms", "30ms"]})
     (tmp_path / "s.yaml").write_text(yaml.safe_dump(scenario), encoding="utf-8")

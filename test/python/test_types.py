@@ -61,6 +61,7 @@ def test_mypy_finds_the_mistakes_of_a_program_and_nothing_else(tmp_path):
     assert re.findall(r"^(.*?): error", printed, re.MULTILINE) == [f"plant.py:{line}" for line in (7, 8, 12, 13)]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("typed, names", [
     ("il.", {"run", "sweep", "Simulation", "Node", "Refused"}),
     ("il.run({}).", {"summary", "devices", "plot", "telemetry"}),

@@ -16,6 +16,8 @@ from iotledger import cli
 from iotledger.reproduce import validation, validation_runs
 from iotledger.reproduce.validation_runs import RunsError, make_scenario, read_runs
 
+pytestmark = pytest.mark.long
+
 ROOT = validation_runs.SCENARIO.parents[1]
 QUICK = ("a-unloaded-2s", "e-getall10-k1")  # runs of few transactions
 
@@ -78,7 +80,6 @@ def test_each_testbed_has_its_own_overheads(folder):
         read_runs(folder)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("name, count, most", [("b-timeout-1s", 300, 3.6e-3), ("e-get-k100", 2000, 0.11e-3)])
 def test_the_first_testbeds_delay_program_takes_no_more_than_was_measured(name, count, most):
     def get_other_cpu(settings):
@@ -200,7 +201,6 @@ def test_check_runs_alone_are_judged():
     assert "3 of 4 rates, latencies and block sizes of check runs within 10 %" in stream.getvalue()
 
 
-@pytest.mark.long
 def test_the_table_in_the_doc_is_what_the_command_finds(folder, tmp_path, capsys):
     out = tmp_path / "out"
 

@@ -36,6 +36,7 @@ def radio_energy(result, node):
     return result.resources.loc[result.resources["node"] == node, "radio_j"].sum()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("case", [("802.11a", 54, 1), ("802.11a", 54, 10), ("802.11b", 11, 5), ("802.11g", 6, 5),
                                   ("802.11g", 54, 5, True), ("802.11n", 65, 5)], ids=str)
 def test_the_saturation_throughput_and_the_collisions_are_those_of_bianchi(case):
@@ -61,6 +62,7 @@ def test_background_stations_wait_until_all_have_scanned_and_are_named_if_they_n
     assert any(f"{missing} background stations never associated" in warning for warning in result.answer.warnings)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("standard, step", [("802.11b", 0.003), ("802.11n", 0.005)])
 def test_all_stations_associate_in_their_turn(standard, step):
     rows = kind(run({"standard": standard, "background": {"stations": 30}}, {"count": 1}, 0.3), "background")
@@ -266,6 +268,7 @@ def test_the_clients_of_a_ledger_work_through_a_cell(nodes, sections, table):
     assert (kind(result, "station")["packet_bytes"] > 5000).all()
 
 
+@pytest.mark.long
 def test_find_names_the_channel(quick):
     """At 1 Mbit/s, a segment of 1,448 bytes takes 13 ms, and TCP's acknowledgments take a tenth more."""
     limit = il.find(scenario({"standard": "802.11b", "rate": "1Mbps"}, {"payload": "10KB", "interval": "1s"}, 10),
