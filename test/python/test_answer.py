@@ -284,6 +284,7 @@ def test_an_unfinished_sweep_has_not_passed(capfd):
 
 
 @pytest.mark.long
+@pytest.mark.newest
 def test_the_gate_and_its_json_agree_with_the_rows_and_rerun_nothing(capfd):
     assert run(SWEPT) == 0
     assert capfd.readouterr().out.startswith("How do the mean latency and throughput depend on delay?")

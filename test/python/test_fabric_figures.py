@@ -185,6 +185,7 @@ def test_comparison_csv_has_a_line_for_each_finding(tmp_path):
 
 
 @pytest.mark.long
+@pytest.mark.newest
 def test_the_page_shows_every_figure(tmp_path):
     measured = make()
     findings = fabric_rules.compare(fabric_rules.read_published(), measured)

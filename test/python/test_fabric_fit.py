@@ -56,6 +56,7 @@ def fit(formulas, real, noise=0.0, use=Use.FITTED):
 
 
 @pytest.mark.long
+@pytest.mark.newest
 @pytest.mark.parametrize("real", [
     {}, dict.fromkeys(("validation", "commit", "endorsement", "chaincode"), 2.0), {"validation": 0.3}, {"disk": 10},
     {"chaincode": 8}, {"delay": -0.9}, {"validation": 12, "delay": 3}], ids=str)
@@ -66,6 +67,7 @@ def test_the_costs_that_differ_are_found_and_no_others(real):
 
 
 @pytest.mark.long
+@pytest.mark.newest
 def test_costs_that_no_figure_depends_on_or_that_only_appear_as_a_sum_are_not_determined():
     _, determined = fit(LOG, {"validation": 2})
 

@@ -86,6 +86,7 @@ def test_keys_can_be_abbreviated_in_a_scenario_with_collections():
 
 
 @pytest.mark.long
+@pytest.mark.newest
 def test_the_terminal_keeps_all_findings_of_a_contract_with_many_functions(tmp_path):
     failing = ["count", "recount", "invent", "roll", "toss", "draw", "spin", "hide", "search", "refuse"]
     result = run(tmp_path, "idle", "rest", *failing, "wait", "stay", "store")

@@ -11,8 +11,6 @@ from iotledger._base import quantities
 from iotledger._compare import ratios
 from iotledger._compare.ratios import Mean
 
-pytestmark = pytest.mark.long
-
 INTERVAL = 0.1  # [s] between Poisson arrivals, on average
 QUEUE = {"network": {"fidelity": "message", "link": {"rate": "100kbps", "delay": "10ms"}},
          "traffic": {"duration": "2min",
@@ -36,6 +34,7 @@ def long_run_mean(runs):
     return np.mean(np.concatenate([run["latency_s"] for run in runs]))
 
 
+@pytest.mark.long
 def test_the_link_is_an_m_d_1_queue_that_is_85_percent_utilized(runs):
     service = runs[0]["received_s"].diff().median()  # most messages leave back to back
     utilization = service / INTERVAL
@@ -46,6 +45,7 @@ def test_the_link_is_an_m_d_1_queue_that_is_85_percent_utilized(runs):
 
 
 @pytest.mark.parametrize("repetitions", [2, 5, 10])
+@pytest.mark.long
 def test_the_interval_of_repetitions_contains_the_long_run_mean(runs, repetitions):
     truth, hits = long_run_mean(runs), 0
     for chosen in groups(repetitions):
@@ -71,6 +71,7 @@ def test_the_interval_is_of_the_printed_mean_where_runs_with_more_messages_are_s
 
 
 @pytest.mark.parametrize("repetitions", [1, 2, 5])
+@pytest.mark.long
 def test_few_results_that_differ_only_in_their_seeds_are_called_different(runs, repetitions):
     means = np.array([run["latency_s"].mean() for run in runs])
 

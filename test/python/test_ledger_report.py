@@ -230,6 +230,7 @@ def test_rebuilding_gives_the_same_files(made_once, tmp_path):
 
 
 @pytest.mark.long
+@pytest.mark.newest
 def test_terminal_shows_calipers_table(scenario, capfd):
     assert call("run", scenario, "--all") == 0
     lines = capfd.readouterr().out.splitlines()
@@ -300,6 +301,7 @@ def test_a_run_without_exported_blocks_is_made_anew_to_export_them():
 
 
 @pytest.mark.long
+@pytest.mark.newest
 def test_a_run_with_both_has_the_sections_and_quantities_of_both(tmp_path, capsys):
     ledger = run_sweep(tmp_path, ONE)
     verification = run_sweep(tmp_path, "name: fake\n", out="verification")

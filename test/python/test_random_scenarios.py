@@ -47,7 +47,8 @@ def test_a_number_stands_for_one_valid_scenario(number):
 @pytest.mark.parametrize("text, thorough", [(FLOOD, True), (PLATFORM, False), (LEDGER, True), (SECURED, True)],
                          ids=["flood", "platform", "ledger", "secured"])
 def test_nothing_is_wrong_with_an_ordinary_run(text, thorough, monkeypatch):
-    monkeypatch.setattr(varied, "SHARE", text == FLOOD)  # one of them also gets a sensitivity analysis
+    if text == FLOOD:
+        monkeypatch.setattr(varied, "SHARE", 1)  # so that at least one gets a sensitivity analysis
 
     assert trial.find_fault(text, thorough) == ""
 

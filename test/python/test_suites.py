@@ -4,6 +4,7 @@
 """The lists that move tests to another suite, or leave them out of one, name existing tests."""
 
 import fnmatch
+import re
 import subprocess
 from pathlib import Path
 
@@ -24,7 +25,7 @@ def list_cpp_tests():
 
 def test_every_pattern_of_the_long_tests_matches_a_cpp_test():
     tests = list(list_cpp_tests())
-    patterns = [line for line in (ROOT / "test" / "long-tests.txt").read_text().splitlines() if line[0] != "#"]
+    patterns = re.findall(r"^[^#\n].*", (ROOT / "test" / "long-tests.txt").read_text(), re.MULTILINE)
 
     assert [pattern for pattern in patterns if not fnmatch.filter(tests, pattern)] == []
 

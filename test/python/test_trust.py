@@ -215,6 +215,7 @@ def test_a_malformed_key_is_refused_before_the_run(tmp_path, monkeypatch, capsys
 
 
 @pytest.mark.long
+@pytest.mark.newest
 def test_run_compare_and_find_print_the_line_and_end_their_json_with_it(tmp_path, monkeypatch, capfd):
     def command(*arguments):
         assert cli.main([*arguments, "--json"]) == 0
