@@ -22,11 +22,6 @@ class FabricOrdererSeeds : public FabricOrdererTest, public testing::WithParamIn
     {
         RngSeedManager::SetRun(GetParam());
     }
-
-    ~FabricOrdererSeeds() override
-    {
-        RngSeedManager::SetRun(1);
-    }
 };
 
 INSTANTIATE_TEST_SUITE_P(FabricOrderer, FabricOrdererSeeds, testing::Range(1U, 7U));

@@ -135,11 +135,6 @@ class OrdererSchedule : public OrdererWorld
         RngSeedManager::SetRun(seed);
     }
 
-    ~OrdererSchedule() override
-    {
-        RngSeedManager::SetRun(1);
-    }
-
     void Go(Coverage& coverage)
     {
         m_adjust = [](ChannelConfig& config) {
